@@ -1,5 +1,6 @@
 package io.delayline.client;
 
+import static io.delayline.client.RelayHeaders.NOW;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -7,7 +8,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
-import io.delayline.feature.requests.headers.RequestDecoder;
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
@@ -15,32 +15,22 @@ import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
-import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.MessageId;
-import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.RetryPolicy;
-import io.delayline.model.SourceRecord;
-import io.delayline.model.TargetRules;
-import io.delayline.model.TopicPatterns;
-import io.delayline.relay.delivery.OutgoingHeaders;
 import io.delayline.relay.headers.DecodedRecord;
-import io.delayline.relay.headers.MessageDecoder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -62,23 +52,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  * client. The test is here because the client module must run on Java 17, and the relay cannot.
  */
 class ClientContractTest {
-  private static final Instant NOW = Instant.parse("2027-03-01T10:00:00Z");
   private static final Instant DUE = NOW.plusSeconds(3600);
   private static final RetryPolicy POLICY =
       new RetryPolicy(List.of(Duration.ofSeconds(5), Duration.ofSeconds(30)), 0, Optional.empty());
 
-  private RequestDecoder decoder =
-      new RequestDecoder(
-          new MessageDecoder(
-              new TargetRules(Set.of("delay"), Set.of(), List.of("*")),
-              List.of(),
-              Duration.ofDays(400),
-              Map.of("fast", POLICY)),
-          true);
+  private final RelayHeaders relay = new RelayHeaders(POLICY);
   private final DelayedRecordFactory records = new DelayedRecordFactory("delay");
   private final ProducerRecord<String, String> order =
       new ProducerRecord<>("orders", "key", "value");
-  private long offset;
 
   @Test
   void knowsEveryHeaderThatProducersMaySet() {
@@ -94,15 +75,15 @@ class ClientContractTest {
         .longs(200, 0, Duration.ofDays(400).toNanos())
         .forEach(nanos -> {
           Instant due = NOW.plusNanos(nanos);
-          assertThat(message(records.delay(order, due)).due())
+          assertThat(relay.message(records.delay(order, due)).due())
               .isBetween(due, due.plusNanos(999_999))
-              .isEqualTo(message(records.delay(order, Duration.ofNanos(nanos))).due());
+              .isEqualTo(relay.message(records.delay(order, Duration.ofNanos(nanos))).due());
         });
   }
 
   @Test
   void readsTheHeadersOfADelivery() {
-    DelayedHeaders headers = DelayedHeaders.of(deliver(records.delay(order, DUE)).headers());
+    DelayedHeaders headers = DelayedHeaders.of(relay.deliver(records.delay(order, DUE)).headers());
 
     assertThat(headers.deliveryId()).contains("delay-0-0@" + DUE.toEpochMilli());
     assertThat(headers.id()).isEmpty();
@@ -116,10 +97,12 @@ class ClientContractTest {
   void cancelAndReplacementNameTheOriginalMessage() {
     Instant due = DUE.plusNanos(1);
     var original =
-        new CancelKey("orders", message(records.delay(order, Schedule.at(due).withId("7"))).id());
+        new CancelKey(
+            "orders", relay.message(records.delay(order, Schedule.at(due).withId("7"))).id());
 
-    var cancel = (CancelRecord) decode(records.cancel("orders", "key", "7", due));
-    var move = (CancelRecord) decode(records.reschedule(order, Schedule.at(DUE).withId("7"), due));
+    var cancel = (CancelRecord) relay.decode(records.cancel("orders", "key", "7", due));
+    var move =
+        (CancelRecord) relay.decode(records.reschedule(order, Schedule.at(DUE).withId("7"), due));
 
     assertThat(cancel.cancel().subject()).isEqualTo(original);
     assertThat(cancel.replacement()).isEmpty();
@@ -137,12 +120,12 @@ class ClientContractTest {
         schedule = schedule.withSpread(Duration.ofNanos(random.nextLong(1L << 30, 1L << 46)));
       }
       var scheduled = records.schedule(order, schedule);
-      var original = new CancelKey("orders", message(scheduled.record()).id());
+      var original = new CancelKey("orders", relay.message(scheduled.record()).id());
       var stored = MessageHandle.parse(scheduled.handle().toText());
       var moved = records.reschedule(stored, order, Schedule.at(NOW).withId(stored.id()));
 
-      var cancel = (CancelRecord) decode(records.cancel(stored));
-      var move = (CancelRecord) decode(moved.record());
+      var cancel = (CancelRecord) relay.decode(records.cancel(stored));
+      var move = (CancelRecord) relay.decode(moved.record());
 
       assertThat(cancel.cancel().subject()).isEqualTo(original);
       assertThat(move.cancel().subject()).isEqualTo(original);
@@ -152,11 +135,13 @@ class ClientContractTest {
 
   @Test
   void requestsByIdReachTheIndexKeyOfTheMessageAndItsRetry() {
-    decoder = decoder.withIdIndex(TopicPatterns.ALL);
+    relay.withIdIndex();
     Schedule schedule = Schedule.at(DUE).withId("7").withExpiry(Duration.ofMinutes(10));
     var delayed = records.delay(order, schedule);
     var retry =
-        retry(deliver(records.delay(order, Schedule.at(NOW.plusSeconds(30)).withId("7"))), "boom");
+        retry(
+            relay.deliver(records.delay(order, Schedule.at(NOW.plusSeconds(30)).withId("7"))),
+            "boom");
 
     List<IndexEntry> entries =
         Stream.of(
@@ -164,7 +149,7 @@ class ClientContractTest {
                 retry,
                 records.reschedule(order, schedule),
                 records.cancel("orders", null, "7"))
-            .map(record -> ((IndexedRecord) decode(record)).entry())
+            .map(record -> ((IndexedRecord) relay.decode(record)).entry())
             .toList();
 
     assertThat(entries)
@@ -181,9 +166,9 @@ class ClientContractTest {
   @ParameterizedTest
   @ValueSource(strings = {"reminder-7", "a@b@1", "order#1", "order#0", " é\n"})
   void retriesKeepIdAndPartitionUntilThePolicyIsExhausted(String id) {
-    var delivered = deliver(records.delay(order, Schedule.at(NOW).withId(id)));
-    var first = deliver(retry(delivered, "first"));
-    var second = deliver(retry(first, "second"));
+    var delivered = relay.deliver(records.delay(order, Schedule.at(NOW).withId(id)));
+    var first = relay.deliver(retry(delivered, "first"));
+    var second = relay.deliver(retry(first, "second"));
 
     DelayedHeaders headers = DelayedHeaders.of(second.headers());
     assertThat(headers.id()).contains(id);
@@ -193,16 +178,17 @@ class ClientContractTest {
         .containsExactly(
             new DelayedHeaders.Retry("orders", 1, NOW.plusSeconds(5)),
             new DelayedHeaders.Retry("orders", 2, NOW.plusSeconds(35)));
-    assertThat(message(retry(first, "again")).target()).isEqualTo(new DeliveryTarget("orders", 3));
-    assertThat(((DecodedRecord.Rejected) decode(retry(second, "third"))).rejection().reason())
+    assertThat(relay.message(retry(first, "again")).target())
+        .isEqualTo(new DeliveryTarget("orders", 3));
+    assertThat(((DecodedRecord.Rejected) relay.decode(retry(second, "third"))).rejection().reason())
         .isEqualTo(RejectReason.RETRIES_EXHAUSTED);
   }
 
   @Test
   void retriesAMessageWhoseIdLeavesNoRoomForTheAttempt() {
-    var delivered = deliver(records.delay(order, Schedule.at(NOW).withId("x".repeat(255))));
+    var delivered = relay.deliver(records.delay(order, Schedule.at(NOW).withId("x".repeat(255))));
 
-    assertThat(message(retry(delivered, "boom")).id().delayId()).isEqualTo("delay-0-1");
+    assertThat(relay.message(retry(delivered, "boom")).id().delayId()).isEqualTo("delay-0-1");
   }
 
   @Test
@@ -216,14 +202,16 @@ class ClientContractTest {
       String id = "größe-" + i;
 
       assertThat(
-              message(records.delay(order, Schedule.at(DUE).withId(id).withSpread(window))).due())
+              relay
+                  .message(records.delay(order, Schedule.at(DUE).withId(id).withSpread(window)))
+                  .due())
           .isEqualTo(DUE.plus(Schedule.spreadOffset("orders", id, window)));
     }
   }
 
   @Test
   void definesSeriesWithTheRequestedTimes() {
-    decoder = decoder.withIdIndex(TopicPatterns.ALL);
+    relay.withIdIndex();
     Schedule hourly =
         Schedule.every(Duration.ofHours(1)).withId("7").withEnd(NOW.plusSeconds(7201));
     Schedule mornings =
@@ -242,39 +230,39 @@ class ClientContractTest {
         .containsExactly(Instant.parse("2027-03-02T08:00:00Z").plus(offset));
     assertThat(times(Schedule.cron("@hourly", ZoneOffset.UTC).withId("7").withEnd(DUE)))
         .containsExactly(NOW);
-    assertThat(((IndexedRecord) decode(records.stop("orders", null, "7"))).entry().key())
+    assertThat(((IndexedRecord) relay.decode(records.stop("orders", null, "7"))).entry().key())
         .isEqualTo(new IndexKey("orders", new ApplicationId("7")));
   }
 
   @Test
   void anEndThatLeavesNoOccurrenceOnlyEndsTheSeries() {
-    decoder = decoder.withIdIndex(TopicPatterns.ALL);
+    relay.withIdIndex();
     Schedule ended = Schedule.every(Duration.ofHours(1)).withId("7").withEnd(DUE);
 
     assertThat(List.of(ended, ended.withStart(DUE), ended.withStart(DUE.plusSeconds(1))))
-        .map(schedule -> (IndexedRecord) decode(records.delay(order, schedule)))
+        .map(schedule -> (IndexedRecord) relay.decode(records.delay(order, schedule)))
         .allMatch(request -> request.messageToDeliver().isEmpty())
         .allMatch(request -> request.entry().isDefinition() && !request.entry().isSeries());
   }
 
   @Test
   void occurrencesAreNotDuplicatesOfEachOther() {
-    decoder = decoder.withIdIndex(TopicPatterns.ALL);
+    relay.withIdIndex();
     var definition = records.delay(order, Schedule.every(Duration.ofHours(1)).withId("7"));
-    DelayedMessage first = message(definition);
+    DelayedMessage first = relay.message(definition);
     var filter = new DuplicateFilter(10);
 
-    filter.markProcessed(deliver(first));
+    filter.markProcessed(relay.deliver(first));
 
     assertThat(
             filter.isDuplicate(
-                deliver(
+                relay.deliver(
                     new DelayedMessage(
                         first.source(),
                         first.target(),
                         new MessageId("7", DUE.plusSeconds(3600))))))
         .isFalse();
-    assertThat(filter.isDuplicate(deliver(definition)))
+    assertThat(filter.isDuplicate(relay.deliver(definition)))
         .as("from a definition that was sent again")
         .isTrue();
   }
@@ -282,11 +270,11 @@ class ClientContractTest {
   @ParameterizedTest
   @ValueSource(strings = {"0 0 9 * * MON", "0 9 * * 5L", "*/90 * * * *", "0 9 30 2 *"})
   void givesTheSameCronAdviceAsTheRelay(String text) {
-    decoder = decoder.withIdIndex(TopicPatterns.ALL);
+    relay.withIdIndex();
     var raw = records.delay(order, Schedule.cron("0 9 * * MON#1,FRIL").withId("7"));
-    assertThat(message(raw).due()).isEqualTo("2027-03-26T09:00:00Z");
+    assertThat(relay.message(raw).due()).isEqualTo("2027-03-26T09:00:00Z");
     ControlHeader.CRON.set(raw, text);
-    String detail = ((DecodedRecord.Rejected) decode(raw)).rejection().detail();
+    String detail = ((DecodedRecord.Rejected) relay.decode(raw)).rejection().detail();
 
     assertThat(catchThrowable(() -> Schedule.cron(text)))
         .hasMessage(
@@ -300,8 +288,8 @@ class ClientContractTest {
   void theOutputsOfKafkaStreamsAreNoDuplicates(@TempDir Path state) {
     var delivered =
         List.of(
-            deliver(records.delay(order, DUE)),
-            deliver(records.delay(order, Schedule.at(DUE).withId("7"))));
+            relay.deliver(records.delay(order, DUE)),
+            relay.deliver(records.delay(order, Schedule.at(DUE).withId("7"))));
     var outputs = splitWithKafkaStreams(delivered, state);
 
     assertThat(outputs).allMatch(output -> output.headers().lastHeader("delayed-id") != null);
@@ -318,15 +306,15 @@ class ClientContractTest {
 
   @Test
   void anOutputOfKafkaStreamsStartsItsOwnRetries(@TempDir Path state) {
-    var first = deliver(records.delay(order, Schedule.at(NOW).withId("7")));
-    var last = deliver(retry(deliver(retry(first, "first")), "second"));
+    var first = relay.deliver(records.delay(order, Schedule.at(NOW).withId("7")));
+    var last = relay.deliver(retry(relay.deliver(retry(first, "first")), "second"));
     var output = splitWithKafkaStreams(List.of(last), state).getFirst();
 
     assertThat(DelayedHeaders.of(output).attempt()).isZero();
     for (String retryTopic : List.of("items", "orders")) {
       var retried =
           DelayedHeaders.of(
-              deliver(records.retry(output, "fast", new Exception("own"), retryTopic)));
+              relay.deliver(records.retry(output, "fast", new Exception("own"), retryTopic)));
 
       assertThat(retried.attempt()).isOne();
       assertThat(retried.id()).isEmpty();
@@ -336,8 +324,8 @@ class ClientContractTest {
 
   @Test
   void readsARetryWhoseHeadersAFrameworkHasRenamedAndQuoted() {
-    var first = deliver(records.delay(order, Schedule.at(NOW).withId("a\"b")));
-    var delivered = deliver(retry(first, "no \"stock\""));
+    var first = relay.deliver(records.delay(order, Schedule.at(NOW).withId("a\"b")));
+    var delivered = relay.deliver(retry(first, "no \"stock\""));
     var rewritten = new ConsumerRecord<>("orders", 3, 0, "key", "value");
     for (var header : delivered.headers()) {
       String json = new TextNode(new String(header.value(), UTF_8)).toString();
@@ -349,7 +337,7 @@ class ClientContractTest {
         .isPresent()
         .isEqualTo(DuplicateFilter.keyOf(delivered));
     assertThat(DuplicateFilter.keyOf(in("items", rewritten))).isEmpty();
-    DelayedHeaders second = DelayedHeaders.of(deliver(retry(rewritten, "again")));
+    DelayedHeaders second = DelayedHeaders.of(relay.deliver(retry(rewritten, "again")));
     assertThat(second.id()).contains("a\"b");
     assertThat(second.attempt()).isEqualTo(2);
     assertThat(second.firstFailure())
@@ -404,7 +392,7 @@ class ClientContractTest {
   }
 
   private List<Instant> times(Schedule series) {
-    return SeriesHeaderParser.recurrenceOf(message(records.reschedule(order, series)))
+    return SeriesHeaderParser.recurrenceOf(relay.message(records.reschedule(order, series)))
         .orElseThrow()
         .allAfter(Instant.MIN)
         .toList();
@@ -412,30 +400,5 @@ class ClientContractTest {
 
   private ProducerRecord<String, String> retry(ConsumerRecord<String, String> failed, String why) {
     return records.retry(failed, "fast", new Exception(why));
-  }
-
-  private ConsumerRecord<String, String> deliver(ProducerRecord<?, ?> record) {
-    return deliver(message(record));
-  }
-
-  private static ConsumerRecord<String, String> deliver(DelayedMessage message) {
-    var delivered = new ConsumerRecord<>(message.target().topic(), 3, 0, "key", "value");
-    OutgoingHeaders.delivered(message)
-        .forEach(header -> delivered.headers().add(header.name(), header.value()));
-    return delivered;
-  }
-
-  private DelayedMessage message(ProducerRecord<?, ?> record) {
-    DecodedRecord decoded = decode(record);
-    return decoded.messageToDeliver().orElseThrow(() -> new AssertionError(decoded));
-  }
-
-  private DecodedRecord decode(ProducerRecord<?, ?> record) {
-    List<Header> headers =
-        Arrays.stream(record.headers().toArray())
-            .map(header -> new Header(header.key(), header.value()))
-            .toList();
-    var origin = new RecordOrigin(record.topic(), 0, offset++);
-    return decoder.decode(new SourceRecord(origin, NOW, null, null, headers), NOW);
   }
 }

@@ -1,29 +1,19 @@
 package io.delayline.client;
 
+import static io.delayline.client.RelayHeaders.NOW;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.delayline.feature.requests.headers.RequestDecoder;
 import io.delayline.model.DelayedMessage;
-import io.delayline.model.Header;
 import io.delayline.model.MessageId;
-import io.delayline.model.RecordOrigin;
 import io.delayline.model.RetryPolicy;
-import io.delayline.model.SourceRecord;
-import io.delayline.model.TargetRules;
-import io.delayline.model.TopicPatterns;
-import io.delayline.relay.delivery.OutgoingHeaders;
-import io.delayline.relay.headers.MessageDecoder;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -39,26 +29,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs consumers that store keys, and passes their retries through the relay's header code. */
 class MessageKeyContractTest {
-  private static final Instant NOW = Instant.parse("2027-03-01T10:00:00Z");
   private static final String FIRST_KEY = "delayed-first-key";
   private static final RetryPolicy POLICY =
       new RetryPolicy(Collections.nCopies(4, Duration.ofSeconds(5)), 0, Optional.empty());
 
-  private final RequestDecoder decoder =
-      new RequestDecoder(
-              new MessageDecoder(
-                  new TargetRules(Set.of("delay"), Set.of(), List.of("*")),
-                  List.of(),
-                  Duration.ofDays(400),
-                  Map.of("fast", POLICY)),
-              true)
-          .withIdIndex(TopicPatterns.ALL);
+  private final RelayHeaders relay = new RelayHeaders(POLICY).withIdIndex();
   private final DelayedRecordFactory records = new DelayedRecordFactory("delay");
   private final ProducerRecord<String, String> order =
       new ProducerRecord<>("orders", "key", "value");
   private final ProducerRecord<String, String> orderWithId =
       records.delay(order, Schedule.at(NOW).withId("7"));
-  private long offset;
 
   static Stream<Arguments> copiesFailuresAndRetryTopics() {
     return Stream.of(1, 2)
@@ -72,7 +52,7 @@ class MessageKeyContractTest {
   @MethodSource("copiesFailuresAndRetryTopics")
   void theDatabaseRecipeHandlesAMessageOnce(int copies, int failures, String retryTopic) {
     for (var sent : List.of(orderWithId, records.delay(order, NOW))) {
-      var deliveries = Collections.nCopies(copies, deliver(sent));
+      var deliveries = Collections.nCopies(copies, relay.deliver(sent));
 
       assertThat(handledByRecipe(deliveries, failures, retryTopic)).isOne();
     }
@@ -82,7 +62,7 @@ class MessageKeyContractTest {
   @MethodSource("copiesFailuresAndRetryTopics")
   void aConsumerThatAlsoStoresTheDeliveryKeyOfAFailureHandlesAMessageOnce(
       int copies, int failures, String retryTopic) {
-    var deliveries = Collections.nCopies(copies, deliver(orderWithId));
+    var deliveries = Collections.nCopies(copies, relay.deliver(orderWithId));
 
     assertThat(handled(deliveries, failures, retryTopic, DuplicateFilter::keyOf, true)).isOne();
   }
@@ -90,7 +70,7 @@ class MessageKeyContractTest {
   @ParameterizedTest
   @ValueSource(strings = {"orders", "own"})
   void aRetryThatIsSentAgainAfterARebalanceIsHandledOnce(String retryTopic) {
-    var failed = deliver(orderWithId);
+    var failed = relay.deliver(orderWithId);
     var retries = List.of(retried(failed, retryTopic), retried(failed, retryTopic));
 
     assertThat(handledByRecipe(retries, 1, retryTopic)).isOne();
@@ -99,17 +79,22 @@ class MessageKeyContractTest {
   @Test
   void twoOccurrencesThatFailTogetherAreBothHandled() {
     Schedule hourly = Schedule.every(Duration.ofHours(1)).withId("7");
-    DelayedMessage first = message(records.delay(order, hourly));
+    DelayedMessage first = relay.message(records.delay(order, hourly));
     var nextId = new MessageId("7", first.due().plusSeconds(3600));
     var second = new DelayedMessage(first.source(), first.target(), nextId);
-    var deliveries = List.of(deliver(first), deliver(second), deliver(first), deliver(second));
+    var deliveries =
+        List.of(
+            relay.deliver(first),
+            relay.deliver(second),
+            relay.deliver(first),
+            relay.deliver(second));
 
     assertThat(handledByRecipe(deliveries, 4, "orders")).isEqualTo(2);
   }
 
   @Test
   void aRetryWithoutAReadableHeaderHasItsDeliveryKey() {
-    var retry = retried(deliver(orderWithId), "orders");
+    var retry = retried(relay.deliver(orderWithId), "orders");
     Optional<String> own = DuplicateFilter.keyOf(retry);
 
     retry.headers().remove(FIRST_KEY);
@@ -123,7 +108,7 @@ class MessageKeyContractTest {
 
   @Test
   void theRetriesOfRecordsThatWereForwardedFromOneRetryAreAllHandled() {
-    var output = copy("items", retried(deliver(orderWithId), "orders"));
+    var output = copy("items", retried(relay.deliver(orderWithId), "orders"));
 
     assertThat(DuplicateFilter.messageKeyOf(output)).isEmpty();
     assertThat(retried(output, "items").headers().lastHeader(FIRST_KEY)).isNull();
@@ -132,9 +117,9 @@ class MessageKeyContractTest {
 
   @Test
   void aNewMessageWithTheHeadersOfARetryHasItsOwnKey() {
-    var retry = retried(deliver(orderWithId), "orders");
+    var retry = retried(relay.deliver(orderWithId), "orders");
     var followUp = new ProducerRecord<>("orders", null, "key", "value", retry.headers());
-    var delivered = deliver(records.delay(followUp, Schedule.at(NOW).withId("8")));
+    var delivered = relay.deliver(records.delay(followUp, Schedule.at(NOW).withId("8")));
     String own = "orders//8@" + NOW.toEpochMilli();
 
     assertThat(delivered.headers().lastHeader(FIRST_KEY)).isNotNull();
@@ -146,7 +131,7 @@ class MessageKeyContractTest {
 
   @Test
   void aDeadLetterDoesNotHaveTheKeyOfItsMessage() {
-    var letter = copy("orders.dlt", retried(deliver(orderWithId), "orders"));
+    var letter = copy("orders.dlt", retried(relay.deliver(orderWithId), "orders"));
     letter.headers().add("delayed-error", "RETRIES_EXHAUSTED".getBytes(UTF_8));
 
     assertThat(DuplicateFilter.messageKeyOf(letter))
@@ -156,7 +141,7 @@ class MessageKeyContractTest {
 
   @Test
   void theKeySurvivesAFrameworkThatRenamesAndQuotesHeaders() {
-    var first = deliver(records.delay(order, Schedule.at(NOW).withId("a\"b\nü")));
+    var first = relay.deliver(records.delay(order, Schedule.at(NOW).withId("a\"b\nü")));
     var rewritten = new ConsumerRecord<>("orders", 3, 0, "key", "value");
     for (var header : retried(first, "orders").headers()) {
       String json = new TextNode(new String(header.value(), UTF_8)).toString();
@@ -203,35 +188,12 @@ class MessageKeyContractTest {
   }
 
   private ConsumerRecord<String, String> retried(ConsumerRecord<String, String> failed, String to) {
-    return deliver(records.retry(failed, "fast", new Exception("boom"), to));
+    return relay.deliver(records.retry(failed, "fast", new Exception("boom"), to));
   }
 
   private static ConsumerRecord<String, String> copy(String topic, ConsumerRecord<?, ?> record) {
     var copy = new ConsumerRecord<>(topic, 0, 0, "key", "value");
     record.headers().forEach(copy.headers()::add);
     return copy;
-  }
-
-  private ConsumerRecord<String, String> deliver(ProducerRecord<?, ?> record) {
-    return deliver(message(record));
-  }
-
-  private static ConsumerRecord<String, String> deliver(DelayedMessage message) {
-    var delivered = new ConsumerRecord<>(message.target().topic(), 3, 0, "key", "value");
-    OutgoingHeaders.delivered(message)
-        .forEach(header -> delivered.headers().add(header.name(), header.value()));
-    return delivered;
-  }
-
-  private DelayedMessage message(ProducerRecord<?, ?> record) {
-    List<Header> headers =
-        Arrays.stream(record.headers().toArray())
-            .map(header -> new Header(header.key(), header.value()))
-            .toList();
-    var origin = new RecordOrigin(record.topic(), 0, offset++);
-    return decoder
-        .decode(new SourceRecord(origin, NOW, null, null, headers), NOW)
-        .messageToDeliver()
-        .orElseThrow();
   }
 }

@@ -180,7 +180,8 @@ class RepeatedRecordSimulationTest {
 
     s.run(DUE + 55);
 
-    assertThat(Scenario.maxLateness(arriving)).isLessThan(Guarantees.REPEAT_WAIT - Guarantees.ON_TIME);
+    assertThat(Scenario.maxLateness(arriving))
+        .isLessThan(Guarantees.REPEAT_WAIT - Guarantees.ON_TIME);
   }
 
   /** Its second is closed, but intake must not report the cancel as applied without its marker. */
