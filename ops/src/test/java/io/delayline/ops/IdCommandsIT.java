@@ -380,6 +380,31 @@ class IdCommandsIT {
     assertThat(positionOf(after).timestamp()).isAfter(requested.plus(WriteOrder.UNKNOWN_WITHIN));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRequestHasAKnownOrderWithTheNextMessageOfAnIdWithoutAKey(boolean isMove) {
+    String id = UUID.randomUUID().toString();
+    await("find " + sendWithoutKey(id, 0), "PARKED");
+    ChangeResult result =
+        CancelAndRescheduleService.run(
+            client,
+            Duration.ofMinutes(1),
+            changes ->
+                isMove
+                    ? changes.reschedule(indexed, id, null, due)
+                    : changes.cancel(indexed, id, null));
+    RecordOrigin next = sendWithoutKey(id, 1);
+
+    RecordPosition request = positionOf(Objects.requireNonNull(result.request()));
+    assertThat(WriteOrder.isUnknown(request, positionOf(next))).isFalse();
+  }
+
+  private static RecordOrigin sendWithoutKey(String id, int partition) {
+    var record =
+        new ProducerRecord<byte[], byte[]>(site.delayTopic(), partition, null, new byte[0]);
+    return send(record, indexed, id, "delay-for=30d");
+  }
+
   private static RecordPosition cancelById(String id) {
     ChangeResult cancel =
         CancelAndRescheduleService.run(
@@ -393,6 +418,11 @@ class IdCommandsIT {
 
   private static RecordOrigin send(String topic, String id, String... headers) {
     var record = new ProducerRecord<>(site.delayTopic(), id.getBytes(UTF_8), new byte[0]);
+    return send(record, topic, id, headers);
+  }
+
+  private static RecordOrigin send(
+      ProducerRecord<byte[], byte[]> record, String topic, String id, String... headers) {
     Stream.concat(Stream.of("delay-topic=" + topic, "delay-id=" + id), Stream.of(headers))
         .map(header -> header.split("=", 2))
         .forEach(parts -> record.headers().add(parts[0], parts[1].getBytes(UTF_8)));

@@ -6,6 +6,7 @@ import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.series.StoredSeries;
 import io.delayline.ops.fact.settings.DelayTopicSelector;
@@ -18,6 +19,7 @@ import io.delayline.ops.query.find.IdSummary;
 import io.delayline.ops.query.find.IndexedMessageLookup;
 import io.delayline.ops.query.find.MessageContentReader;
 import io.delayline.ops.query.find.UnindexedIdScans;
+import io.delayline.ops.source.Cluster;
 import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,12 +164,31 @@ record ChangeCandidates(
         request.topic(), partition, request.key(), request.value(), request.headers());
   }
 
-  /** Returns whether {@link #inSamePartition} finds a partition that has all known messages. */
-  boolean isInOnePartition() {
-    return withCancelled().findAny().isPresent()
-        && latestIn(delayTopic())
-            .filter(latest -> withCancelled().allMatch(latest::sharesPartition))
-            .isPresent();
+  /**
+   * Returns whether the id's other records are bound to the partition that {@link #inSamePartition}
+   * finds. That all known messages are there does not show it, because they may have no key.
+   */
+  boolean isBoundToOnePartition() {
+    return latestIn(delayTopic())
+        .filter(latest -> withCancelled().allMatch(latest::sharesPartition))
+        .filter(latest -> isChosenByKey(latest.origin()))
+        .isPresent();
+  }
+
+  private boolean isChosenByKey(RecordOrigin origin) {
+    Cluster cluster = client.ports().cluster();
+    try {
+      int partitions = cluster.partitionCount(origin.topic()).orElse(0);
+      return partitions == 1
+          || cluster
+              .read(origin)
+              .flatMap(record -> Optional.ofNullable(record.key()))
+              .filter(
+                  key -> Utils.toPositive(Utils.murmur2(key)) % partitions == origin.partition())
+              .isPresent();
+    } catch (ConfigurationException | ServiceUnavailableException _) {
+      return false; // A cancel needs no permission to read the delay topic.
+    }
   }
 
   private Optional<RecordPosition> latestIn(String delayTopic) {

@@ -37,6 +37,9 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
     }
     sender.progress().accept("reading the list");
     IdListReader.IdList list = new IdListReader(this::isKnown).read(input);
+    if (!dryRun) {
+      sender.spacing().separateAll();
+    }
     sender.client().renewMarkerSnapshot();
 
     var writes = new ConcurrentWrites(sender.client());
@@ -79,7 +82,7 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
 
   private CancelPlan plan(String id, boolean dryRun, ConcurrentWrites writes) {
     try {
-      ChangeCandidates found = dryRun ? find(id) : sender.spacing().lookUp(() -> find(id));
+      ChangeCandidates found = find(id);
       CancelPlan plan = new MessageCanceller(sender).plan(found, writes::mayInclude);
       return dryRun && !plan.requests().isEmpty()
           ? CancelPlan.withoutRequest(predict(found))

@@ -24,7 +24,11 @@ record MessageCanceller(ChangeRequestSender sender) {
 
   ChangeResult cancel(String topic, String id, @Nullable Instant due) {
     ChangeCandidates found =
-        sender.spacing().lookUp(() -> ChangeCandidates.find(sender.client(), topic, id, due));
+        sender
+            .spacing()
+            .lookUp(
+                () -> ChangeCandidates.find(sender.client(), topic, id, due),
+                each -> !each.isBoundToOnePartition());
     CancelPlan plan = plan(found, _ -> true);
     return plan.resultFrom(sender.await(sender.write(plan.requests())).iterator());
   }

@@ -51,10 +51,13 @@ record MessageRescheduler(ChangeRequestSender sender) {
               + " Send the content again with the header delay-replaces.");
 
   ChangeResult reschedule(String topic, String id, @Nullable Instant due, Instant newDue) {
-    ChangeCandidates found = find(topic, id, due);
-    return found.active().isEmpty() || found.isInOnePartition()
-        ? reschedule(found, newDue)
-        : reschedule(sender.spacing().lookUp(() -> find(topic, id, due)), newDue);
+    ChangeCandidates found =
+        sender
+            .spacing()
+            .lookUp(
+                () -> find(topic, id, due),
+                each -> !each.active().isEmpty() && !each.isBoundToOnePartition());
+    return reschedule(found, newDue);
   }
 
   private ChangeResult reschedule(ChangeCandidates found, Instant newDue) {

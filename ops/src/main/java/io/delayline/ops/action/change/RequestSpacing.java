@@ -3,31 +3,37 @@ package io.delayline.ops.action.change;
 import io.delayline.ops.base.Deadline;
 import io.delayline.order.WriteOrder;
 import java.time.Duration;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * Keeps a command's requests apart from the records that its caller writes before and after it. If
  * those can be in another partition, only the timestamps show the order. A request that goes to the
- * one partition of its id needs no wait. Serves one command, and is thread-safe.
+ * partition of its id's key needs no wait. Serves one command.
  */
 final class RequestSpacing {
   private static final Duration SEPARATION = WriteOrder.UNKNOWN_WITHIN.plusMillis(20);
 
   private final Deadline afterEarlierRecords = Deadline.after(SEPARATION);
-  private volatile boolean mayCrossPartitions;
+  private boolean mayCrossPartitions;
 
   /** Returns the candidates for a request. After a wait, the lookup may also find a new message. */
-  ChangeCandidates lookUp(Supplier<ChangeCandidates> lookup) {
+  ChangeCandidates lookUp(
+      Supplier<ChangeCandidates> lookup, Predicate<ChangeCandidates> needsWait) {
     boolean isSeparated = afterEarlierRecords.hasPassed();
     ChangeCandidates found = lookup.get();
-    if (found.isInOnePartition()) {
-      return found;
-    } else if (isSeparated) {
-      mayCrossPartitions = true;
+    mayCrossPartitions = needsWait.test(found);
+    if (!mayCrossPartitions || isSeparated) {
       return found;
     }
     afterEarlierRecords.await();
-    return lookUp(lookup);
+    return lookUp(lookup, needsWait);
+  }
+
+  /** Waits before the lookups of many ids, for which that is faster than reading each one's key. */
+  void separateAll() {
+    mayCrossPartitions = true;
+    afterEarlierRecords.await();
   }
 
   /** Call it once the requests are written. The command must not end before the result. */
