@@ -13,7 +13,6 @@ import io.delayline.ops.base.terminal.TerminalText;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.console.ConsoleOptions;
 import io.delayline.ops.console.ConsoleServer;
-import io.delayline.ops.fact.topic.IntakeWait;
 import io.delayline.ops.source.TopicScanner;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
@@ -315,7 +314,7 @@ class IdCommandsIT {
     RecordOrigin first = send(indexed, "expired", soon);
     RecordOrigin second = send(indexed, "expired", soon);
     Awaitility.await()
-        .until(() -> IntakeWait.await(client, Duration.ZERO, Duration.ZERO, _ -> {}) == 0);
+        .until(() -> client.ports().intakeWait().await(Duration.ZERO, Duration.ZERO, _ -> {}) == 0);
     try (var admin = Admin.create(Map.of("bootstrap.servers", deployment.bootstrap()))) {
       var partition = new TopicPartition(first.topic(), first.partition());
       admin
@@ -332,7 +331,7 @@ class IdCommandsIT {
     run(0, "send --until " + due + " " + first, indexed, id);
     run(0, "send --until " + due + " " + second, indexed, id);
     Awaitility.await()
-        .until(() -> IntakeWait.await(client, Duration.ZERO, Duration.ZERO, _ -> {}) == 0);
+        .until(() -> client.ports().intakeWait().await(Duration.ZERO, Duration.ZERO, _ -> {}) == 0);
   }
 
   @Test

@@ -15,7 +15,9 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.action.resend.DeadLetterMetadata;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.settings.CommandSettings;
 import io.delayline.ops.fact.settings.ReplicaRules;
+import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.relay.headers.RecordDecoder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Sample messages, bundles and dead letters. */
 public final class OpsFixtures {
@@ -81,6 +84,24 @@ public final class OpsFixtures {
           .put(new JournalEntry.Settings(Instant.ofEpochSecond(i), history.get(i), i == 0));
     }
     return ReplicaRules.from(table.journal(), client, client.config().topics().delayTopics());
+  }
+
+  /** The settings of replicas that have always had those of the command. */
+  public static SettingsTimeline sharedSettings(Map<String, String> own) {
+    return recordedSettings(own, List.of(own));
+  }
+
+  /** What a command learns from a journal in which replicas have recorded these settings. */
+  public static SettingsTimeline recordedSettings(
+      Map<String, String> own, List<Map<String, String>> history) {
+    var command = CommandSettings.of(own);
+    return SettingsTimeline.of(
+        IntStream.range(0, history.size())
+            .mapToObj(
+                i -> new JournalEntry.Settings(Instant.ofEpochSecond(i), history.get(i), i == 0))
+            .toList(),
+        command,
+        command.config().topics().delayTopics());
   }
 
   public static RecordDecoder decoder() {

@@ -1,48 +1,28 @@
 package io.delayline.ops.cli;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.delayline.adapter.kafka.KafkaProblems;
-import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.model.Header;
-import io.delayline.model.HeaderNames;
-import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.action.send.BulkSender;
 import io.delayline.ops.action.send.DryRunResult;
 import io.delayline.ops.action.send.InputSummary;
 import io.delayline.ops.action.send.KnownIds;
 import io.delayline.ops.action.send.LineRecords;
 import io.delayline.ops.action.send.OutgoingRecord;
-import io.delayline.ops.action.send.RecordChecker;
-import io.delayline.ops.action.send.RecordSource;
-import io.delayline.ops.action.send.RejectionForecast;
-import io.delayline.ops.action.send.RepeatedIds;
-import io.delayline.ops.action.send.SendCondition;
+import io.delayline.ops.action.send.SendFindings;
+import io.delayline.ops.action.send.SendInput;
+import io.delayline.ops.action.send.SendOperation;
 import io.delayline.ops.action.send.SendResult;
 import io.delayline.ops.action.send.StopSignal;
-import io.delayline.ops.action.send.TableIdLookup;
-import io.delayline.ops.base.Deadline;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.cli.text.SendText;
-import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.fact.settings.DelayTopicSelector;
-import io.delayline.ops.fact.settings.ReplicaRules;
-import io.delayline.ops.fact.topic.IntakeWait;
-import io.delayline.ops.source.TopicAdmin;
-import io.delayline.runtime.ConfigurationException;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.SendWiring;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,14 +67,6 @@ import picocli.CommandLine.Option;
         Exit codes: 0 success, 1 failure or a predicted rejection, 2 invalid usage.\
         """)
 final class SendCommand implements Callable<Integer> {
-  private static final int DRY_RUN_WARNINGS_PER_CODE = 10;
-
-  /** How long the consumer lag may stand still. It covers a rebalance after a crash. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
-
-  /** Replicas without lag commit within this time. */
-  private static final Duration COMMIT_TIME = Duration.ofSeconds(3);
-
   @Mixin private RecordOptions recordOptions = new RecordOptions();
 
   @Mixin private SendInputOptions input = new SendInputOptions();
@@ -131,8 +103,6 @@ final class SendCommand implements Callable<Integer> {
   @Mixin private QueryResultPrinter output = new QueryResultPrinter();
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  private final Map<String, String> delayTopics = new HashMap<>();
-
   /** The thread that reads the input adds to them too. */
   private final List<String> warnings = new CopyOnWriteArrayList<>();
 
@@ -159,11 +129,12 @@ final class SendCommand implements Callable<Integer> {
     OutgoingRecord record = recordOptions.record(!input.isJson());
     try (var stop = new StopSignal()) {
       if (!input.hasLines()) {
-        return run(RecordSource.copies(record.withValue(payload.bytes()), count), record, stop);
+        return run(new SendInput.Copies(record.withValue(payload.bytes()), count), stop);
       }
       try (InputStream in = payload.openLines(stop)) {
-        var lines = new LineRecords(in, record, input.isJson(), input.fromLine(), this::warn);
-        return run(new RepeatedIds(lines, input.condition(), this::warn), record, stop);
+        return run(
+            new SendInput.Lines(in, record, input.isJson(), input.fromLine(), input.condition()),
+            stop);
       }
     }
   }
@@ -178,117 +149,28 @@ final class SendCommand implements Callable<Integer> {
     input.validate(count);
   }
 
-  private int run(RecordSource records, OutgoingRecord defaults, StopSignal stop) {
-    try (DeploymentClient client = connection.createClient();
-        TopicAdmin admin = client.topicsAsProducer();
-        ReplicaRules rules =
-            mayBeRequests(defaults)
-                ? ReplicaRules.forRequests(() -> readRules(client))
-                : readRules(client);
+  private int run(SendInput records, StopSignal stop) {
+    try (InstallationPorts ports = connection.open();
         var progress = ProgressReporter.start(dryRun ? "Checking" : "Sending")) {
-      RecordChecker checker = checker(rules, admin, defaults.target());
-      KnownIds ids = input.hasLines() ? knownIds(records, defaults, rules, progress) : null;
-      RecordSource source = ids == null ? records : ids;
-      if (dryRun) {
-        checker.warnIfRulesAreUnknown();
-        DryRunResult checked = DryRunResult.of(source, checker, progress::update);
-        var nothingSent = new SendResult(0, null, null, checker.rejections(), null);
-        report(nothingSent, checked, checker, ids, defaults);
-        return checked.badLines() == 0 && checker.rejections().isEmpty() ? 0 : 1;
-      }
-      try (var producer = OperatorClients.producer(client.kafka())) {
-        stop.install();
-        SendResult result = new BulkSender(producer, checker, stop).send(source, rate, progress);
-        report(result, null, checker, ids, defaults);
-        return result.failure() == null && !checker.hasCertainRejection() ? 0 : 1;
-      }
+      SendOperation send =
+          SendWiring.operation(
+              ports, records, Optional.ofNullable(delayTopicOption), this::warn, progress::update);
+      SendFindings findings = dryRun ? send.dryRun(rate) : send.send(rate, stop);
+      report(findings, records.defaults());
+      return findings.succeeded() ? 0 : 1;
     }
   }
 
-  /** The index shows an earlier input only once the replicas have read it. */
-  private KnownIds knownIds(
-      RecordSource lines, OutgoingRecord defaults, ReplicaRules rules, ProgressReporter progress) {
-    Optional<SendCondition> condition = input.condition();
-    if (condition.isPresent() && rules.warning().isPresent()) {
-      throw new ConfigurationException(
-          "%s needs the replicas' table. %s".formatted(condition.get(), rules.warning().get()));
-    } else if (condition.isPresent()) {
-      rules.client().outlastOutages();
-      long unread =
-          IntakeWait.await(rules.client(), PATIENCE, Deadline.UNLIMITED, progress::update);
-      if (unread > 0) {
-        throw new ServiceUnavailableException(
-            "Nothing was sent, because the replicas have not read %d records, which %s must know. Check that they run, and 'delayline backlog'."
-                .formatted(unread, condition.get()));
-      }
-    } else if (defaults.id() != null && rules.warning().isEmpty() && mayHaveFixedTimes(defaults)) {
-      try {
-        var _ = IntakeWait.await(rules.client(), COMMIT_TIME, COMMIT_TIME, progress::update);
-      } catch (ConfigurationException | ServiceUnavailableException _) {
-        // A sender needs no access to the consumer group.
-      }
-    }
-    var options = new KnownIds.Options(condition, dryRun, rate, input.fromLine() == 1);
-    return new KnownIds(lines, new TableIdLookup(rules), options, this::warn);
-  }
-
-  private boolean mayHaveFixedTimes(OutgoingRecord defaults) {
-    Header due = defaults.due();
-    return due == null || due.name().equals(HeaderNames.UNTIL);
-  }
-
-  private boolean mayBeRequests(OutgoingRecord defaults) {
-    return input.hasLines()
-        || defaults.headers().stream()
-            .map(Header::name)
-            .anyMatch(
-                name -> HeaderNames.SERIES.contains(name) || HeaderNames.CANCELLING.contains(name));
-  }
-
-  private ReplicaRules readRules(DeploymentClient client) {
-    return delayTopicOption == null
-        ? ReplicaRules.read(client)
-        : ReplicaRules.read(client, Set.of(delayTopicOption));
-  }
-
-  private RecordChecker checker(ReplicaRules rules, TopicAdmin admin, String target) {
-    RejectionForecast forecast = RejectionForecast.of(rules, admin);
-    var selector = new DelayTopicSelector(rules.client().config());
-    UnaryOperator<String> delayTopicOf =
-        each ->
-            delayTopics.computeIfAbsent(
-                each,
-                _ -> {
-                  String topic =
-                      delayTopicOption == null ? selector.select(each) : delayTopicOption;
-                  if (forecast.topic(topic).missing()) {
-                    throw new ConfigurationException(KafkaProblems.missingTopic(topic));
-                  }
-                  return topic;
-                });
-    if (!target.isEmpty()) { // Describes both now, so that a failure occurs before any send.
-      var _ = delayTopicOf.apply(target);
-      var _ = forecast.topic(target);
-    }
-    return new RecordChecker(
-        forecast,
-        delayTopicOf,
-        input.condition().equals(Optional.of(SendCondition.IF_PENDING)),
-        dryRun ? DRY_RUN_WARNINGS_PER_CODE : 1,
-        this::warn);
-  }
-
-  private void report(
-      SendResult result,
-      @Nullable DryRunResult checked,
-      RecordChecker checker,
-      @Nullable KnownIds ids,
-      OutgoingRecord defaults) {
-    String delayTopic = String.join(", ", new TreeSet<>(delayTopics.values()));
+  private void report(SendFindings findings, OutgoingRecord defaults) {
+    SendResult result = findings.result();
+    DryRunResult checked = findings.dryRun();
+    String delayTopic = String.join(", ", findings.delayTopics());
     var text = new SendText(result, delayTopic, defaults.target());
-    KnownIds.IdCounts counts = ids == null ? null : ids.counts();
+    KnownIds.IdCounts counts = findings.ids();
     List<String> effects =
-        counts == null ? List.of() : SendText.effects(checker.summary(), counts, input.condition());
+        counts == null
+            ? List.of()
+            : SendText.effects(findings.summary(), counts, input.condition());
     List<String> lines = new ArrayList<>();
     if (checked != null) {
       lines.addAll(SendText.dryRun(checked));
@@ -305,7 +187,7 @@ final class SendCommand implements Callable<Integer> {
             defaults.target(),
             delayTopic,
             result,
-            checker.summary(),
+            findings.summary(),
             counts,
             checked,
             List.copyOf(warnings)),

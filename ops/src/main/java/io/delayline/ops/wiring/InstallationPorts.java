@@ -6,6 +6,7 @@ import io.delayline.config.Config;
 import io.delayline.config.ConfigSources;
 import io.delayline.ops.fact.settings.CommandSettings;
 import io.delayline.ops.fact.settings.SettingsTimeline;
+import io.delayline.ops.fact.topic.IntakeWait;
 import io.delayline.ops.source.Cluster;
 import io.delayline.ops.source.HttpReplicas;
 import io.delayline.ops.source.KafkaCluster;
@@ -14,6 +15,7 @@ import io.delayline.ops.source.table.AwsResources;
 import io.delayline.ops.source.table.Table;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.ConfigurationException;
+import io.delayline.runtime.Host;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
@@ -28,6 +30,7 @@ import java.util.function.Supplier;
  * @param producerCluster the cluster as a sender sees it, who may have only a producer's
  *     credentials
  * @param tables opens a table by its name
+ * @param host the clocks, on which a command also waits
  * @param resources releases the connections
  */
 public record InstallationPorts(
@@ -38,7 +41,7 @@ public record InstallationPorts(
     Function<String, Table> tables,
     Supplier<DelayQueue> delayQueue,
     Replicas replicas,
-    InstantSource wall,
+    Host host,
     MeterRegistry metrics,
     List<Runnable> resources)
     implements AutoCloseable {
@@ -70,13 +73,21 @@ public record InstallationPorts(
         aws::table,
         aws::delayQueue,
         replicas,
-        InstantSource.system(),
+        Host.real(),
         aws.metrics(),
         List.of(cluster::close, producerCluster::close, aws::close, replicas::close));
   }
 
   private static KafkaSettings asProducer(KafkaSettings kafka) {
     return new KafkaSettings(kafka.common(), Map.of(), Map.of(), kafka.producer());
+  }
+
+  public InstantSource wall() {
+    return host.wall();
+  }
+
+  public IntakeWait intakeWait() {
+    return new IntakeWait(cluster, own.config().topics().delayTopics(), host);
   }
 
   /** Reads the replicas' settings. */

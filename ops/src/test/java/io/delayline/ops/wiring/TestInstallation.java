@@ -5,7 +5,11 @@ import io.delayline.ops.source.Cluster;
 import io.delayline.ops.source.Replicas;
 import io.delayline.ops.source.table.Table;
 import io.delayline.runtime.ConfigurationException;
+import io.delayline.runtime.FakeHost;
+import io.delayline.runtime.Host;
+import io.delayline.runtime.ManualClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +25,8 @@ public final class TestInstallation {
   private TestInstallation() {}
 
   /**
+   * A wait of a command returns at once, and does not advance {@code wall}.
+   *
    * @param settings those of the command's shell
    */
   public static InstallationPorts of(
@@ -29,6 +35,19 @@ public final class TestInstallation {
       Table table,
       Replicas replicas,
       InstantSource wall) {
+    Host host =
+        new FakeHost(new ManualClock(Instant.EPOCH)) {
+          @Override
+          public InstantSource wall() {
+            return wall;
+          }
+        };
+    return of(settings, cluster, table, replicas, host);
+  }
+
+  /** Like the other method, with a host on which the commands wait. */
+  public static InstallationPorts of(
+      Map<String, String> settings, Cluster cluster, Table table, Replicas replicas, Host host) {
     return new InstallationPorts(
         CommandSettings.of(settings),
         cluster,
@@ -39,7 +58,7 @@ public final class TestInstallation {
           throw new ConfigurationException("This installation has no delay queue.");
         },
         replicas,
-        wall,
+        host,
         new SimpleMeterRegistry(),
         List.of());
   }

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
-import io.delayline.ops.action.send.BadInputException;
-import io.delayline.ops.action.send.LineReader;
+import io.delayline.ops.base.BadInputException;
 import io.delayline.ops.base.ConcurrentReads;
+import io.delayline.ops.base.LineReader;
 import io.delayline.ops.query.find.IdSelector;
 import java.io.InputStream;
 import java.util.ArrayList;

@@ -14,7 +14,6 @@ import io.delayline.model.HeaderProperty;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.action.OperatorRecords;
-import io.delayline.ops.fact.topic.IntakeWait;
 import io.delayline.ops.query.find.MessageContentReader;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.UpToParameter;
@@ -129,7 +128,8 @@ record MessageRescheduler(ChangeRequestSender sender) {
       return found;
     }
     try {
-      var _ = IntakeWait.await(sender.client(), PATIENCE, sender.timeout(), sender.progress());
+      var _ =
+          sender.client().ports().intakeWait().await(PATIENCE, sender.timeout(), sender.progress());
     } catch (ConfigurationException | ServiceUnavailableException _) {
       return found; // The result names the lag as a possible cause.
     }

@@ -4,7 +4,7 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.action.resend.ResendRecordBuilder.NotResendableException;
-import io.delayline.ops.action.send.RejectionForecast;
+import io.delayline.ops.fact.topic.RejectionForecast;
 import io.delayline.relay.intake.RecordReader;
 import java.time.Instant;
 import java.util.ArrayList;

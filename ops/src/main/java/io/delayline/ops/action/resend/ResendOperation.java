@@ -7,11 +7,10 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.ops.action.resend.ResendRecordBuilder.NotResendableException;
-import io.delayline.ops.action.send.RejectionForecast;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.settings.ReplicaRules;
-import io.delayline.ops.source.TopicAdmin;
+import io.delayline.ops.fact.topic.RejectionForecast;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.intake.RecordReader;
 import java.time.Duration;
@@ -56,8 +55,9 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
    *     checks
    */
   ResendResult run(DeadLetterListing listing, Duration limit, Sender sender) {
-    try (TopicAdmin admin = client().topicsAsProducer()) {
-      RejectionForecast forecast = RejectionForecast.of(rules, admin);
+    try (var ports = client().ports()) {
+      RejectionForecast forecast =
+          RejectionForecast.of(ports.readSettings(), ports.producerCluster());
       try (var sources = new DeploymentSources(client(), forecast::topic, limit)) {
         var withdrawals = new WithdrawalCheck(sources, rules);
         List<PlannedResend> plan =

@@ -10,7 +10,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.action.send.SendResult.SendFailure;
 import io.delayline.ops.action.send.SendResult.SentRecord;
-import io.delayline.ops.base.terminal.ProgressReporter;
+import io.delayline.ops.base.BadInputException;
 import io.delayline.ops.source.RecordWriter;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -61,7 +62,7 @@ public final class BulkSender {
    *
    * @param rate records per second; 0 for unlimited
    */
-  public SendResult send(RecordSource source, int rate, ProgressReporter progress) {
+  public SendResult send(RecordSource source, int rate, Consumer<String> progress) {
     long startNanos = System.nanoTime();
     long index = 0;
     OutgoingRecord first = null;
@@ -81,7 +82,7 @@ public final class BulkSender {
         produce(next.get(), index, source.line());
         last = next.get();
         first = first == null ? last : first;
-        progress.update(index + 1 + " sent");
+        progress.accept(index + 1 + " sent");
       }
     } catch (BadInputException e) {
       String error =

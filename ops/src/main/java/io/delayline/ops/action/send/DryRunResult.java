@@ -1,6 +1,8 @@
 package io.delayline.ops.action.send;
 
-import io.delayline.ops.action.send.BadInputException.UnreadableInputException;
+import io.delayline.ops.base.BadInputException;
+import io.delayline.ops.base.BadInputException.UnreadableInputException;
+import io.delayline.ops.source.TopicFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

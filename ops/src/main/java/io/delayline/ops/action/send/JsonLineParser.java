@@ -13,6 +13,7 @@ import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.NameSuggester;
 import io.delayline.model.PrintableText;
 import io.delayline.model.WholeNumberParser;
+import io.delayline.ops.base.BadInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

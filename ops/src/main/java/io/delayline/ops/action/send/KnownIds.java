@@ -8,9 +8,10 @@ import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.action.send.IdLookup.Facts;
 import io.delayline.ops.action.send.ReadAhead.Line;
+import io.delayline.ops.base.BadInputException;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -56,6 +57,7 @@ public final class KnownIds implements RecordSource {
   private final IdLookup lookup;
   private final Options options;
   private final Consumer<String> warnings;
+  private final InstantSource wall;
   private final Deque<Line> batch = new ArrayDeque<>();
   private final Map<IndexKey, Facts> facts = new HashMap<>();
   private long lookupsLeft;
@@ -67,7 +69,12 @@ public final class KnownIds implements RecordSource {
   private long almostDue;
 
   public KnownIds(
-      RecordSource source, IdLookup lookup, Options options, Consumer<String> warnings) {
+      RecordSource source,
+      IdLookup lookup,
+      Options options,
+      Consumer<String> warnings,
+      InstantSource wall) {
+    this.wall = wall;
     this.input = ReadAhead.start(source, options.isDryRun());
     this.lookup = lookup;
     this.options = options;
@@ -166,12 +173,12 @@ public final class KnownIds implements RecordSource {
    * The relay does not index a message whose delay is too short for a cancel, so the next attempt
    * would send it again. It does index a replacement, which finds nothing to cancel here.
    */
-  private static OutgoingRecord indexable(OutgoingRecord record) {
+  private OutgoingRecord indexable(OutgoingRecord record) {
     Header due = record.due();
     Optional<Duration> delay =
         due != null && due.name().equals(HeaderNames.FOR)
             ? DurationFormat.parse(due.text())
-            : record.fixedDue().map(time -> Duration.between(Instant.now(), time));
+            : record.fixedDue().map(time -> Duration.between(wall.instant(), time));
     return record.isPlainMessage()
             && delay.filter(each -> each.compareTo(INDEXED_DELAY) > 0).isEmpty()
         ? record.asReplacement()

@@ -2,7 +2,9 @@ package io.delayline.ops.action.send;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.ops.action.send.BadInputException.UnreadableInputException;
+import io.delayline.ops.base.BadInputException;
+import io.delayline.ops.base.BadInputException.UnreadableInputException;
+import io.delayline.ops.base.LineReader;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

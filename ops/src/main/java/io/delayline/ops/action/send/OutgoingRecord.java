@@ -102,7 +102,9 @@ public record OutgoingRecord(
   Optional<Instant> fixedDue() {
     return due == null || !due.name().equals(HeaderNames.UNTIL)
         ? Optional.empty()
-        : has(HeaderNames.SPREAD) ? ScheduleHeaders.dueOf(this) : InstantParser.parse(due.text());
+        : InstantParser.parse(due.text())
+            .flatMap(until ->
+                has(HeaderNames.SPREAD) ? ScheduleHeaders.dueOf(this, until) : Optional.of(until));
   }
 
   /** Differs for almost all records that deliver something else, or at other times. */

@@ -1,5 +1,6 @@
 package io.delayline.ops.action.send;
 
+import io.delayline.ops.base.BadInputException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;

@@ -10,10 +10,13 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TimeZoneRules;
+import io.delayline.ops.base.BadInputException;
 import io.delayline.ops.base.NewDueTime;
 import io.delayline.ops.base.TimeArguments;
+import io.delayline.ops.fact.topic.RejectionForecast;
 import io.delayline.relay.headers.DecodedRecord;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -44,6 +47,7 @@ public final class RecordChecker {
   private final boolean replaces;
   private final int warningsPerCode;
   private final Consumer<String> warnings;
+  private final InstantSource wall;
   private final Map<RejectReason, Long> rejections = new EnumMap<>(RejectReason.class);
   private final Map<RejectReason, Long> doubts = new EnumMap<>(RejectReason.class);
   private final Set<String> printedOnce = new HashSet<>();
@@ -60,7 +64,9 @@ public final class RecordChecker {
       UnaryOperator<String> delayTopics,
       boolean replaces,
       int warningsPerCode,
-      Consumer<String> warnings) {
+      Consumer<String> warnings,
+      InstantSource wall) {
+    this.wall = wall;
     this.delayTopics = delayTopics;
     this.forecast = forecast;
     this.replaces = replaces;
@@ -77,7 +83,7 @@ public final class RecordChecker {
   SourceRecord check(OutgoingRecord record, long line) {
     requireClearTimes(record);
     String topic = delayTopics.apply(record.target());
-    Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    Instant now = wall.instant().truncatedTo(ChronoUnit.MILLIS);
     SourceRecord draft = record.asRead(new RecordOrigin(topic, 0, 0), now);
     Optional<String> refusal = forecast.checkWrite(draft);
     if (refusal.isPresent()) {

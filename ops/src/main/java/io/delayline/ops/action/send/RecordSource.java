@@ -1,5 +1,6 @@
 package io.delayline.ops.action.send;
 
+import io.delayline.ops.base.BadInputException;
 import java.util.Optional;
 
 /** Supplies the records to send, one at a time. */

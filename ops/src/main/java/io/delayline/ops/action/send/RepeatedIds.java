@@ -2,6 +2,7 @@ package io.delayline.ops.action.send;
 
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.model.PrintableText;
+import io.delayline.ops.base.BadInputException;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -11,6 +11,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TargetRules;
 import io.delayline.model.TopicPatterns;
+import io.delayline.ops.fact.topic.RejectionForecast;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.relay.headers.MessageDecoder;
 import io.delayline.relay.headers.RecordDecoder;
@@ -70,8 +71,7 @@ public final class ScheduleHeaders {
   }
 
   /** Returns the due time of a record that has {@code delay-until}; empty if it is invalid. */
-  static Optional<Instant> dueOf(OutgoingRecord record) {
-    Instant now = Instant.now();
+  static Optional<Instant> dueOf(OutgoingRecord record, Instant now) {
     return UNRESTRICTED
         .decode(record.asRead(new RecordOrigin("delay", 0, 0), now), now)
         .messageToDeliver()

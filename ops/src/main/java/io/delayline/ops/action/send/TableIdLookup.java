@@ -5,16 +5,17 @@ import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.MessageId;
-import io.delayline.model.TopicPatterns;
 import io.delayline.ops.base.ConcurrentReads;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.series.SeriesQuery;
 import io.delayline.ops.fact.series.StoredSeries;
-import io.delayline.ops.fact.settings.ReplicaRules;
+import io.delayline.ops.fact.settings.SettingsTimeline;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.query.find.IdSelector;
 import io.delayline.ops.query.find.IdState;
 import io.delayline.ops.query.find.IdStateReader;
-import java.time.Duration;
+import io.delayline.ops.source.table.Table;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -24,18 +25,20 @@ import java.util.stream.Collectors;
 public final class TableIdLookup implements IdLookup {
   private static final int LATEST_ENTRIES = 20;
 
-  private final DeploymentClient client;
-  private final TopicPatterns indexed;
+  private final SettingsTimeline settings;
+  private final Table table;
+  private final InstantSource wall;
 
-  public TableIdLookup(ReplicaRules rules) {
-    this.client = rules.client();
-    this.indexed =
-        rules.warning().isEmpty() ? client.config().cancellation().idIndex() : TopicPatterns.NONE;
+  public TableIdLookup(SettingsTimeline settings, Table table, InstantSource wall) {
+    this.settings = settings;
+    this.table = table;
+    this.wall = wall;
   }
 
   @Override
   public boolean isIndexed(String target) {
-    return indexed.matches(target);
+    return settings.warning().isEmpty()
+        && settings.config().cancellation().idIndex().matches(target);
   }
 
   @Override
@@ -43,14 +46,18 @@ public final class TableIdLookup implements IdLookup {
     if (!needsWaiting) {
       return ConcurrentReads.map(keys, key -> facts(key, () -> Waiting.NOTHING));
     }
-    try (DeploymentClient shared = client.withMarkerSnapshot()) {
-      var reader = IdStateReader.of(shared, Duration.ZERO);
-      return ConcurrentReads.map(keys, key -> facts(key, () -> waiting(key, reader)));
-    }
+    var withdrawals = Withdrawals.forMany(table, wall);
+    var reader =
+        new IdStateReader(
+            SeriesQuery.of(table.stores().idIndex(), withdrawals, wall),
+            withdrawals,
+            settings.config().cancellation().idIndex(),
+            (_, _, _) -> Optional.empty());
+    return ConcurrentReads.map(keys, key -> facts(key, () -> waiting(key, reader)));
   }
 
   private Facts facts(IndexKey key, Supplier<Waiting> waiting) {
-    List<IndexEntry> entries = client.table().idIndex().entriesOf(key, LATEST_ENTRIES);
+    List<IndexEntry> entries = table.stores().idIndex().entriesOf(key, LATEST_ENTRIES);
     return new Facts(
         !entries.isEmpty(),
         entries.stream()
@@ -63,7 +70,7 @@ public final class TableIdLookup implements IdLookup {
   private Waiting waiting(IndexKey key, IdStateReader reader) {
     var selector = new IdSelector(key.topic(), key.id(), Optional.empty(), null);
     IdState state = reader.read(List.of(selector), _ -> List.of());
-    Instant now = Instant.now();
+    Instant now = wall.instant();
     Optional<StoredSeries> series = state.series().filter(each -> each.isStoppable(now));
     if (series.isPresent()) {
       return switch (reader.series().view(series.get(), 0).state()) {
@@ -78,7 +85,7 @@ public final class TableIdLookup implements IdLookup {
             .filter(
                 each -> purges.find(key.topic(), each.position().timestamp(), each.due()).isEmpty())
             .toList();
-    Instant inTime = now.plus(client.config().cancelPolicy().guaranteedMargin());
+    Instant inTime = now.plus(settings.config().cancelPolicy().guaranteedMargin());
     if (pending.stream().map(IndexedMessage::subject).distinct().count() > 1) {
       return Waiting.SEVERAL_MESSAGES;
     } else if (pending.isEmpty()) {

@@ -12,7 +12,6 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.base.RecordJson;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.fact.topic.IntakeWait;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.List;
@@ -70,7 +69,7 @@ public final class MessageExport {
       Consumer<String> progress) {
     client.outlastOutages();
     try {
-      IntakeWait.await(client, TopicSearch.INTAKE_TIME, Deadline.UNLIMITED, progress);
+      client.ports().intakeWait().await(TopicSearch.INTAKE_TIME, Deadline.UNLIMITED, progress);
     } catch (ConfigurationException | ServiceUnavailableException _) {
       // The table is still worth exporting if Kafka is lost. The reader notes what is missing.
     }

@@ -14,9 +14,9 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.OpsFixtures;
 import io.delayline.ops.action.resend.ResendRecordBuilder.NotResendableException;
-import io.delayline.ops.action.send.RejectionForecast;
-import io.delayline.ops.action.send.TopicFacts;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.topic.RejectionForecast;
+import io.delayline.ops.source.TopicFacts;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.delivery.OutgoingHeaders;
 import java.time.Duration;
@@ -110,7 +110,8 @@ class ResendCheckTest {
             new ResendRecordBuilder(
                 Map.of("delay", "delay.dlt"), overrides(changes), client.config().recordDecoder()),
             new RejectionForecast(
-                OpsFixtures.rulesOf(client),
+                OpsFixtures.sharedSettings(client.settings()),
+                client.kafka(),
                 name -> topics.getOrDefault(name, new TopicFacts(false, 2, Map.of()))),
             _ -> {});
     return check

@@ -3,14 +3,18 @@ package io.delayline.ops.action.send;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.app.KafkaAdapters;
 import io.delayline.model.Header;
 import io.delayline.ops.OpsFixtures;
-import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.cli.text.SendText;
-import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.fact.settings.ReplicaRules;
+import io.delayline.ops.fact.settings.CommandSettings;
+import io.delayline.ops.fact.settings.SettingsTimeline;
+import io.delayline.ops.fact.topic.RejectionForecast;
+import io.delayline.ops.source.TopicFacts;
 import java.io.ByteArrayInputStream;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -42,7 +46,7 @@ class BulkSenderTest {
           false, 1, Map.of("max.message.bytes", "1000", "compression.type", "uncompressed"));
 
   private final List<String> warnings = new ArrayList<>();
-  private Function<DeploymentClient, ReplicaRules> rules = OpsFixtures::rulesOf;
+  private Function<Map<String, String>, SettingsTimeline> rules = OpsFixtures::sharedSettings;
   private boolean replaces;
   private Map<String, String> settings = Map.of("DELAYLINE_CANCEL", "off");
   private @Nullable Header defaultDue = DueHeaders.after("1s");
@@ -306,10 +310,8 @@ class BulkSenderTest {
   }
 
   private SendText send(String input) {
-    try (var progress = ProgressReporter.start("Sending")) {
-      var sender = new BulkSender(producer, checker(), new StopSignal());
-      return new SendText(sender.send(source(input), 0, progress), "delay", "orders");
-    }
+    var sender = new BulkSender(producer, checker(), new StopSignal());
+    return new SendText(sender.send(source(input), 0, _ -> {}), "delay", "orders");
   }
 
   private RecordSource source(String input) {
@@ -320,12 +322,12 @@ class BulkSenderTest {
   }
 
   private RecordChecker checker() {
-    try (var client = OpsFixtures.offlineClient(settings)) {
-      var forecast =
-          new RejectionForecast(
-              rules.apply(client), name -> name.equals("delay") ? delayTopic : target);
-      return new RecordChecker(forecast, _ -> "delay", replaces, 1, warnings::add);
-    }
+    KafkaSettings kafka = KafkaAdapters.settings(CommandSettings.of(settings).config());
+    var forecast =
+        new RejectionForecast(
+            rules.apply(settings), kafka, name -> name.equals("delay") ? delayTopic : target);
+    return new RecordChecker(
+        forecast, _ -> "delay", replaces, 1, warnings::add, InstantSource.system());
   }
 
   /** The relay falls back to gzip, and the broker converts a batch to the topic's compression. */
@@ -416,7 +418,7 @@ class BulkSenderTest {
           """)
   void onlyWarnsOfWhatDependsOnSettingsThatAreUnknown(String fields, boolean certain) {
     settings = Map.of("DELAYLINE_TABLE", "delay", "DELAYLINE_CANCEL", "off");
-    rules = client -> OpsFixtures.recordedRules(client, List.of());
+    rules = own -> OpsFixtures.recordedSettings(own, List.of());
 
     RecordChecker checker = check(fields);
 
@@ -442,19 +444,19 @@ class BulkSenderTest {
     var rejecting = Map.of("DELAYLINE_CANCEL", "on", setting, rejects);
 
     settings = rejecting;
-    rules = client -> OpsFixtures.recordedRules(client, List.of(rejecting, accepting));
+    rules = own -> OpsFixtures.recordedSettings(own, List.of(rejecting, accepting));
     assertThat(check(fields).rejections()).isEmpty();
     assertThat(warnings).isEmpty();
 
     settings = accepting;
-    rules = client -> OpsFixtures.recordedRules(client, List.of(accepting, rejecting));
+    rules = own -> OpsFixtures.recordedSettings(own, List.of(accepting, rejecting));
     assertThat(check(fields).hasCertainRejection()).isTrue();
   }
 
   @Test
   void ignoresTheSettingsOfReplicasThatReadOtherTopics() {
     var other = Map.of("DELAYLINE_TOPIC", "staging", "DELAYLINE_TARGETS_ALLOWED", "other");
-    rules = client -> OpsFixtures.recordedRules(client, List.of(other));
+    rules = own -> OpsFixtures.recordedSettings(own, List.of(other));
 
     RecordChecker checker = check("\"key\":\"k\"");
     checker.warnIfRulesAreUnknown();

@@ -10,9 +10,11 @@ import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.action.send.IdLookup.Facts;
 import io.delayline.ops.action.send.IdLookup.Waiting;
+import io.delayline.ops.base.BadInputException;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -215,7 +217,8 @@ class InputIdsTest {
                 warnings::add),
             new FakeIndex(),
             new KnownIds.Options(condition, isDryRun, rate, fromLine == 1),
-            warnings::add);
+            warnings::add,
+            InstantSource.system());
     List<String> outcomes = new ArrayList<>();
     for (boolean more = true; more; ) {
       try {

@@ -4,10 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.app.KafkaAdapters;
 import io.delayline.model.HeaderNames;
 import io.delayline.ops.OpsFixtures;
-import io.delayline.ops.base.terminal.ProgressReporter;
+import io.delayline.ops.base.BadInputException;
 import io.delayline.ops.cli.text.SendText;
+import io.delayline.ops.fact.settings.SettingsTimeline;
+import io.delayline.ops.fact.topic.RejectionForecast;
+import io.delayline.ops.source.TopicFacts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.nio.charset.Charset;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -234,15 +239,16 @@ class SendAdviceTest {
 
   /** Returns what the command prints about a failure. */
   private String send(InputStream in) {
-    try (var client = OpsFixtures.offlineClient(Map.of());
-        var progress = ProgressReporter.start("Sending")) {
-      var forecast = new RejectionForecast(OpsFixtures.rulesOf(client), _ -> TopicFacts.UNKNOWN);
-      var checker = new RecordChecker(forecast, _ -> "delay", false, 1, _ -> {});
-      SendResult result =
-          new BulkSender(new SlowProducer(), checker, stop)
-              .send(new LineRecords(in, defaults(), true, fromLine, _ -> {}), 0, progress);
-      return String.join("\n", new SendText(result, "delay", "orders").failure());
-    }
+    SettingsTimeline settings = OpsFixtures.sharedSettings(Map.of());
+    var forecast =
+        new RejectionForecast(
+            settings, KafkaAdapters.settings(settings.config()), _ -> TopicFacts.UNKNOWN);
+    var checker =
+        new RecordChecker(forecast, _ -> "delay", false, 1, _ -> {}, InstantSource.system());
+    SendResult result =
+        new BulkSender(new SlowProducer(), checker, stop)
+            .send(new LineRecords(in, defaults(), true, fromLine, _ -> {}), 0, _ -> {});
+    return String.join("\n", new SendText(result, "delay", "orders").failure());
   }
 
   private static OutgoingRecord defaults() {

@@ -1,10 +1,10 @@
-package io.delayline.ops.action.send;
+package io.delayline.ops.base;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.config.UserText;
-import io.delayline.ops.action.send.BadInputException.UnreadableInputException;
+import io.delayline.ops.base.BadInputException.UnreadableInputException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LineReader {
   /** Twice the largest record, to leave room for JSON escapes and Base64. */
-  static final int MAX_LINE_BYTES = 32 << 20;
+  public static final int MAX_LINE_BYTES = 32 << 20;
 
   private static final byte[] UTF_8_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 

@@ -1,54 +1,50 @@
-package io.delayline.ops.action.send;
+package io.delayline.ops.source;
 
 import io.delayline.adapter.kafka.OperatorClients;
+import io.delayline.model.CallRefusedException;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.source.TopicAdmin;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.errors.AuthorizationException;
 
 /** What a sender can learn about a topic. A sender often has no permission to describe a target. */
 public record TopicFacts(boolean missing, int partitions, Map<String, String> configs) {
-  static final String NO_COMPRESSION = "none";
+  public static final String NO_COMPRESSION = "none";
 
   /** A topic against which nothing is known. */
-  static final TopicFacts UNKNOWN = new TopicFacts(false, Integer.MAX_VALUE, Map.of());
+  public static final TopicFacts UNKNOWN = new TopicFacts(false, Integer.MAX_VALUE, Map.of());
 
   /** Throws {@link ServiceUnavailableException} if Kafka is unreachable. */
-  static TopicFacts of(TopicAdmin admin, String topic) {
+  public static TopicFacts of(Cluster cluster, String topic) {
     try {
-      OptionalInt partitions = admin.partitionCount(topic);
+      OptionalInt partitions = cluster.partitionCount(topic);
       return partitions.isEmpty()
           ? new TopicFacts(true, 0, Map.of())
-          : new TopicFacts(false, partitions.getAsInt(), admin.configs(topic));
-    } catch (ServiceUnavailableException e) {
-      if (e.getCause() instanceof AuthorizationException) {
-        return UNKNOWN;
-      }
-      throw e;
+          : new TopicFacts(false, partitions.getAsInt(), cluster.configs(topic));
+    } catch (CallRefusedException _) {
+      return UNKNOWN;
     }
   }
 
-  boolean isCompacted() {
+  public boolean isCompacted() {
     return configs
         .getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "")
         .contains(TopicConfig.CLEANUP_POLICY_COMPACT);
   }
 
-  boolean hasKnownSizeLimit() {
+  public boolean hasKnownSizeLimit() {
     return configs.containsKey(TopicConfig.MAX_MESSAGE_BYTES_CONFIG);
   }
 
   /** Returns Kafka's default if the topic's limit is unknown. */
-  long maxBatchBytes() {
+  public long maxBatchBytes() {
     return Long.parseLong(configs.getOrDefault(TopicConfig.MAX_MESSAGE_BYTES_CONFIG, "1048588"));
   }
 
   /** Whether the topic may refuse the record unless it is compressed. */
-  boolean mayBeTooLarge(SourceRecord record) {
+  public boolean mayBeTooLarge(SourceRecord record) {
     // The footprint exceeds the encoded size, so checking it first avoids encoding most records.
     return record.footprint() > maxBatchBytes()
         && OperatorClients.batchBytes(record, NO_COMPRESSION) > maxBatchBytes();
@@ -58,7 +54,7 @@ public record TopicFacts(boolean missing, int partitions, Map<String, String> co
    * Whether the topic is known to refuse the record from a producer with this compression. The
    * broker checks a batch as it arrives, and again after converting it to the topic's compression.
    */
-  boolean isTooLarge(SourceRecord record, String compression) {
+  public boolean isTooLarge(SourceRecord record, String compression) {
     String stored =
         switch (configs.getOrDefault(TopicConfig.COMPRESSION_TYPE_CONFIG, "producer")) {
           case "producer" -> compression;

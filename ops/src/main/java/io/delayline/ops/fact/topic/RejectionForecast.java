@@ -1,5 +1,6 @@
-package io.delayline.ops.action.send;
+package io.delayline.ops.fact.topic;
 
+import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.HeaderNames;
@@ -7,9 +8,9 @@ import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.fact.settings.ReplicaRules;
-import io.delayline.ops.source.TopicAdmin;
+import io.delayline.ops.fact.settings.SettingsTimeline;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.TopicFacts;
 import io.delayline.relay.delivery.OutgoingHeaders;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.relay.headers.RecordDecoder;
@@ -22,15 +23,15 @@ import java.util.function.Function;
 
 /**
  * Predicts whether a record that a command writes will be rejected, with the relay's own header
- * parser, the {@link ReplicaRules} and the topics' settings. Timestamp limits never apply, because
+ * parser, the replicas' settings and the topics' settings. Timestamp limits never apply, because
  * the commands and the relay write the current time. Not thread-safe.
  */
 public final class RejectionForecast {
   /** The codec that the relay falls back to if the target refuses a record as too large. */
   private static final String FALLBACK_COMPRESSION = "gzip";
 
-  private final ReplicaRules rules;
-  private final DeploymentClient client;
+  private final SettingsTimeline settings;
+  private final RecordDecoder decoder;
   private final RecordDecoder ownDecoder;
   private final String compression;
   private final int maxRequestBytes;
@@ -40,18 +41,19 @@ public final class RejectionForecast {
   /**
    * @param describe is called once for each topic
    */
-  public RejectionForecast(ReplicaRules rules, Function<String, TopicFacts> describe) {
-    this.rules = rules;
-    this.client = rules.client();
-    this.ownDecoder = client.config().recordDecoder();
-    this.compression = client.kafka().producerCompression().orElse(TopicFacts.NO_COMPRESSION);
-    this.maxRequestBytes = client.kafka().maxRequestBytes();
+  public RejectionForecast(
+      SettingsTimeline settings, KafkaSettings kafka, Function<String, TopicFacts> describe) {
+    this.settings = settings;
+    this.decoder = settings.newRecordDecoder();
+    this.ownDecoder = settings.config().recordDecoder();
+    this.compression = kafka.producerCompression().orElse(TopicFacts.NO_COMPRESSION);
+    this.maxRequestBytes = kafka.maxRequestBytes();
     this.describe = describe;
   }
 
-  /** Returns a forecast that describes topics with an admin client, which must stay open. */
-  public static RejectionForecast of(ReplicaRules rules, TopicAdmin admin) {
-    return new RejectionForecast(rules, topic -> TopicFacts.of(admin, topic));
+  public static RejectionForecast of(SettingsTimeline settings, Cluster cluster) {
+    return new RejectionForecast(
+        settings, cluster.settings(), topic -> TopicFacts.of(cluster, topic));
   }
 
   /** Returns the state that the topic had at the first call. */
@@ -69,9 +71,9 @@ public final class RejectionForecast {
     return check(decode(record));
   }
 
-  Optional<Rejection> check(DecodedRecord decoded) {
+  public Optional<Rejection> check(DecodedRecord decoded) {
     return decoded instanceof DecodedRecord.Rejected(var rejection)
-        ? Optional.of(rejection).filter(_ -> rules.warning().isEmpty() || !isGuess(rejection))
+        ? Optional.of(rejection).filter(_ -> settings.warning().isEmpty() || !isGuess(rejection))
         : decoded.messageToDeliver().flatMap(message -> expiry(message).or(() -> target(message)));
   }
 
@@ -80,7 +82,7 @@ public final class RejectionForecast {
    * reject a record that has passed {@link #check}. That deserves only a warning.
    */
   public Optional<Rejection> doubt(SourceRecord record) {
-    return rules.warning().isPresent()
+    return settings.warning().isPresent()
             && ownDecoder.decode(record, record.timestamp())
                 instanceof DecodedRecord.Rejected(var rejection)
         ? Optional.of(rejection)
@@ -89,7 +91,7 @@ public final class RejectionForecast {
 
   /** Says why the replicas' rules are unknown; empty if they are known. */
   public Optional<String> warning() {
-    return rules.warning();
+    return settings.warning();
   }
 
   /**
@@ -103,7 +105,7 @@ public final class RejectionForecast {
   }
 
   public DecodedRecord decode(SourceRecord record) {
-    return rules.decoder().decode(record, record.timestamp());
+    return decoder.decode(record, record.timestamp());
   }
 
   private Optional<String> sizeError(SourceRecord record, String name, List<String> compressions) {
@@ -145,7 +147,7 @@ public final class RejectionForecast {
       return reject(
           RejectReason.TARGET_UNKNOWN,
           "Topic %s does not exist. To have the record delivered, create the topic at most %s after the due time: delayline add-topic %s"
-              .formatted(topic, DurationFormat.of(client.config().rules().targetGrace()), topic));
+              .formatted(topic, DurationFormat.of(settings.config().rules().targetGrace()), topic));
     }
     if (partition != null && partition >= target.partitions()) {
       return reject(

@@ -1,0 +1,20 @@
+package io.delayline.ops.action.send;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a send or its dry run has found.
+ *
+ * @param delayTopics those that the records use, sorted
+ * @param ids null unless the input has lines
+ * @param dryRun null unless it was one
+ * @param succeeded whether nothing has failed, and no rejection is predicted
+ */
+public record SendFindings(
+    List<String> delayTopics,
+    SendResult result,
+    InputSummary summary,
+    KnownIds.@Nullable IdCounts ids,
+    @Nullable DryRunResult dryRun,
+    boolean succeeded) {}
