@@ -17,8 +17,8 @@ import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
 import io.delayline.ops.fact.stored.BundleReader;
-import io.delayline.ops.fact.stored.ParkedRowReader;
 import io.delayline.ops.fact.stored.SliceLocator;
+import io.delayline.ops.fact.stored.StoredMessages;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.ShardCountCache;
 import io.delayline.relay.park.ParkedRowFactory;
@@ -48,8 +48,7 @@ public final class TierFixture {
   public TierFixture(ParkedStore table) {
     var schedule =
         new SliceSchedule(new Route.Limits(Duration.ofSeconds(2), Duration.ofMinutes(15)), clock);
-    locator =
-        new SliceLocator(new ParkedRowReader(table, new BundleReader(() -> bucket)), schedule);
+    locator = new SliceLocator(new StoredMessages(table, new BundleReader(() -> bucket)), schedule);
     var shards = new ShardCountCache();
     shards.update(new Frontier(0, 2));
     var codec = new BundleCodec();

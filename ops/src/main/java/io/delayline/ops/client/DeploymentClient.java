@@ -23,9 +23,9 @@ import io.delayline.ops.fact.settings.CommandSettings;
 import io.delayline.ops.fact.settings.ReplicaRules;
 import io.delayline.ops.fact.settings.SettingsHistory;
 import io.delayline.ops.fact.stored.BundleReader;
-import io.delayline.ops.fact.stored.ParkedRowReader;
 import io.delayline.ops.fact.stored.PromotionProgress;
 import io.delayline.ops.fact.stored.SliceLocator;
+import io.delayline.ops.fact.stored.StoredMessages;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.RecordWriter;
 import io.delayline.ops.source.TopicAdmin;
@@ -250,8 +250,8 @@ public final class DeploymentClient implements AutoCloseable {
     return metrics;
   }
 
-  public ParkedRowReader rows() {
-    return new ParkedRowReader(table().parkedStore(), new BundleReader(this::objects));
+  public StoredMessages rows() {
+    return new StoredMessages(table().parkedStore(), new BundleReader(this::objects));
   }
 
   /** Returns empty if the deployment has no S3 tier. */

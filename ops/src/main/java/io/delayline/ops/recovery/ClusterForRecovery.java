@@ -40,6 +40,7 @@ public final class ClusterForRecovery implements RecoveryKafka {
 
   private final KafkaSettings kafka;
   private final String group;
+  private final TopicRetention retention;
   private final Collection<String> topics;
   private final Instant damagedAt;
   private final Map<TopicPartition, Long> ends = new HashMap<>();
@@ -61,6 +62,7 @@ public final class ClusterForRecovery implements RecoveryKafka {
     this.kafka = client.kafka();
     this.group = client.groupId();
     this.damagedAt = damagedAt;
+    this.retention = new TopicRetention(client.ports().cluster(), client.ports().wall());
     this.topics = client.config().topics().delayTopics();
     RecoveryPermissions.requireReads(kafka, topics, group, TIMEOUT);
     this.heldTopics = heldTopics.get();
@@ -189,12 +191,12 @@ public final class ClusterForRecovery implements RecoveryKafka {
 
   @Override
   public Optional<Instant> completeSince() {
-    return new TopicRetention(kafka, group).oldestAfterDeletion(topics);
+    return retention.oldestAfterDeletion(topics);
   }
 
   @Override
   public Optional<Instant> completeSince(String topic) {
-    return new TopicRetention(kafka, group).completeSince(topic);
+    return retention.completeSince(topic);
   }
 
   private static TopicPartition key(PartitionLag partition) {

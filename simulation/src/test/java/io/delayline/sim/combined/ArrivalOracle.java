@@ -9,8 +9,8 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.fact.series.SeriesQuery;
 import io.delayline.ops.fact.stored.BundleReader;
-import io.delayline.ops.fact.stored.ParkedRowReader;
 import io.delayline.ops.fact.stored.SliceLocator;
+import io.delayline.ops.fact.stored.StoredMessages;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.query.find.FindOptions;
 import io.delayline.ops.query.find.FindResult;
@@ -210,7 +210,7 @@ final class ArrivalOracle {
   private MessageFinder finder() {
     InstantSource wall = env.scheduler()::instant;
     var rows =
-        new ParkedRowReader(env.table().rows(), new BundleReader(env.catalog()::intactObjects));
+        new StoredMessages(env.table().rows(), new BundleReader(env.catalog()::intactObjects));
     return new MessageFinder(
         new FindSources(
             config,

@@ -6,7 +6,9 @@ import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.HeaderNames;
+import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.base.MessageView;
 import io.delayline.ops.client.DeploymentClient;
@@ -20,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.header.Headers;
 
 /**
  * Counts the messages in a range. It reads the delay topics, and the table only if Kafka is
@@ -67,8 +68,11 @@ public record PurgePreviewQuery(DeploymentClient client, PurgeRange range, Durat
   private boolean searchKafka(MessageCounts counts, List<String> notes) {
     try {
       var coverage =
-          new WrittenRangeScan(client, range, scanTime)
+          new WrittenRangeScan(
+                  client.ports().cluster(), client.ports().readSettings(), client.ports().wall())
               .run(
+                  range,
+                  scanTime,
                   message -> counts.add(MessageView.of(message, false)),
                   PurgePreviewQuery::isDefinition);
       if (!coverage.complete()) {
@@ -87,9 +91,9 @@ public record PurgePreviewQuery(DeploymentClient client, PurgeRange range, Durat
     }
   }
 
-  private static boolean isDefinition(Headers headers) {
-    return headers.lastHeader(HeaderNames.EVERY) != null
-        || headers.lastHeader(HeaderNames.CRON) != null;
+  private static boolean isDefinition(SourceRecord record) {
+    return HeaderNormalizer.contains(record.headers(), HeaderNames.EVERY)
+        || HeaderNormalizer.contains(record.headers(), HeaderNames.CRON);
   }
 
   private void searchTable(MessageCounts counts) {

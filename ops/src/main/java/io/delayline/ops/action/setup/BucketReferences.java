@@ -5,38 +5,28 @@ import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
 import io.delayline.model.Bundle;
 import io.delayline.model.SliceReference;
-import io.delayline.ops.base.ConcurrentReads;
+import io.delayline.ops.fact.stored.TableScanner;
 import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.relay.payload.PayloadChunker;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 
 /** Scans the table for the rows and chunks that refer to a bucket. */
 public record BucketReferences(TableMaintenance table) {
   /** Returns the latest due time of a message in the bucket, whether it is delivered or not. */
   public Optional<Instant> lastDue(String bucket) {
-    return ConcurrentReads.map(
-            IntStream.range(0, TableMaintenance.SEGMENTS).boxed().toList(),
-            segment -> lastDue(bucket, segment))
-        .stream()
-        .filter(Instant.EPOCH::isBefore)
-        .max(Comparator.naturalOrder());
-  }
-
-  private Instant lastDue(String bucket, int segment) {
     var last = new AtomicLong();
-    table.scan(
-        segment,
-        item ->
-            slices(item).stream()
-                .filter(slice -> slice.range().bucket().equals(bucket))
-                .forEach(
-                    slice -> last.accumulateAndGet(slice.lastDue().toEpochMilli(), Math::max)));
-    return Instant.ofEpochMilli(last.get());
+    new TableScanner(table)
+        .scan(
+            TableMaintenance.SEGMENTS,
+            item ->
+                slices(item).stream()
+                    .filter(slice -> slice.range().bucket().equals(bucket))
+                    .forEach(
+                        slice -> last.accumulateAndGet(slice.lastDue().toEpochMilli(), Math::max)));
+    return Optional.of(Instant.ofEpochMilli(last.get())).filter(Instant.EPOCH::isBefore);
   }
 
   private static List<SliceReference> slices(ScannedItem item) {

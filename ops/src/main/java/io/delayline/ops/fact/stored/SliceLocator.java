@@ -12,7 +12,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Tells queries under which seconds the S3 tier files the slices of a due time. */
-public record SliceLocator(ParkedRowReader rows, SliceSchedule schedule) {
+public record SliceLocator(StoredMessages rows, SliceSchedule schedule) {
   /** The start key of a query that skips inline rows. */
   public static final Optional<String> AFTER_INLINE_ROWS =
       Optional.of(ReferenceRowFactory.SORT_KEY_PREFIX);
@@ -55,7 +55,7 @@ public record SliceLocator(ParkedRowReader rows, SliceSchedule schedule) {
   private Stream<SliceRow> read(RowPartitionKey key) {
     return rows.readFrom(key, rows.store().read(key, AFTER_INLINE_ROWS))
         .flatMap(row ->
-            ParkedRowReader.reference(row)
+            StoredMessages.reference(row)
                 .map(slice -> new SliceRow(key, row.sortKey(), slice))
                 .stream());
   }

@@ -1,15 +1,13 @@
 package io.delayline.ops.fact.topic;
 
-import io.delayline.adapter.kafka.ClusterAdmin;
-import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaProblems;
-import io.delayline.adapter.kafka.KafkaSettings;
-import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
-import io.delayline.adapter.kafka.admin.ConsumerGroupLag.PartitionLag;
+import io.delayline.model.SourcePartition;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.PartitionRange;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
-import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,52 +15,84 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.TopicConfig;
 
 /**
- * Tells how far back a topic is complete.
- *
- * @param group any consumer group that may be described
+ * Tells what retention and compaction have removed from a topic. Throws as {@link Cluster} does.
  */
-public record TopicRetention(KafkaSettings kafka, String group) {
+public record TopicRetention(Cluster cluster, InstantSource wall) {
+  private static final String RETENTION_MS = "retention.ms";
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+  /** Kafka's default, for a topic whose configs may not be described. */
+  private static final String DEFAULT_RETENTION_MS = "604800000";
+
+  /** Returns the time before which the topic's configs let records expire by age. */
+  public Instant expiresBefore(String topic) {
+    long millis =
+        Long.parseLong(cluster.configs(topic).getOrDefault(RETENTION_MS, DEFAULT_RETENTION_MS));
+    return millis < 0 ? Instant.MIN : wall.instant().minusMillis(millis);
+  }
 
   /** Returns the latest time at which a partition begins that has lost records, if any has. */
   public Optional<Instant> oldestAfterDeletion(Collection<String> topics) {
-    return completeSince(ConsumerGroupLag.of(kafka, group, topics, TIMEOUT), (_, oldest) -> oldest);
+    return latestStart(cluster.ranges(topics), (_, oldest) -> oldest);
   }
 
   /**
-   * Returns the time since which the topic has every record that the relay wrote to it. A partition
-   * that was idle is complete for its whole retention period, although its oldest record is
-   * younger. A delivery's timestamp is the time at which the relay wrote it.
+   * Returns the time since which the topic has every record that the relay wrote to it: empty if it
+   * has never deleted one, and {@link Instant#MAX} if it is compacted. A partition that was idle is
+   * complete for its whole retention period, although its oldest record is younger. A delivery's
+   * timestamp is the time at which the relay wrote it.
+   *
+   * @throws ConfigurationException if the topic's configs may not be described
    */
   public Optional<Instant> completeSince(String topic) {
-    try (ClusterAdmin admin = new KafkaClientFactory(kafka).admin(TIMEOUT)) {
-      Map<String, String> configs = admin.topicConfigs(topic);
-      String policy = configs.get(TopicConfig.CLEANUP_POLICY_CONFIG);
-      if (policy == null) {
-        throw new ConfigurationException(
-            KafkaProblems.denied(
-                "DescribeConfigs", "DescribeTopicDynamicConfiguration", "topic " + topic));
-      }
-      if (policy.contains(TopicConfig.CLEANUP_POLICY_COMPACT)) {
-        return Optional.of(Instant.MAX);
-      }
-      long millis = Long.parseLong(configs.getOrDefault(TopicConfig.RETENTION_MS_CONFIG, "-1"));
-      long bytes = Long.parseLong(configs.getOrDefault(TopicConfig.RETENTION_BYTES_CONFIG, "-1"));
-      Instant retained = Instant.now().minusMillis(millis);
-      boolean onlyByAge = millis >= 0 && bytes < 0;
-      return completeSince(
-          ConsumerGroupLag.of(kafka, group, List.of(topic), TIMEOUT),
-          (partition, oldest) ->
-              onlyByAge && retained.isBefore(oldest) && !mayHaveDeletedEarly(admin, partition)
-                  ? retained
-                  : oldest);
+    Map<String, String> configs = cluster.configs(topic);
+    String policy = configs.get("cleanup.policy");
+    if (policy == null) {
+      throw new ConfigurationException(
+          KafkaProblems.denied(
+              "DescribeConfigs", "DescribeTopicDynamicConfiguration", "topic " + topic));
+    }
+    if (policy.contains("compact")) {
+      return Optional.of(Instant.MAX);
+    }
+    long millis = Long.parseLong(configs.getOrDefault(RETENTION_MS, "-1"));
+    long bytes = Long.parseLong(configs.getOrDefault("retention.bytes", "-1"));
+    Instant retained = wall.instant().minusMillis(millis);
+    boolean onlyByAge = millis >= 0 && bytes < 0;
+    return latestStart(
+        cluster.ranges(List.of(topic)),
+        (range, oldest) ->
+            onlyByAge && retained.isBefore(oldest) && !mayHaveDeletedEarly(range)
+                ? retained
+                : oldest);
+  }
+
+  /**
+   * Returns the topics that may have deleted a record with this timestamp or a later one. A topic
+   * needs no configs to be cleared, if each partition that has lost records still has an older one.
+   *
+   * @param ranges those of the topics' partitions
+   */
+  public List<String> mayHaveDeletedSince(Collection<PartitionRange> ranges, Instant time) {
+    List<PartitionRange> cut = withDeletions(ranges);
+    Map<SourcePartition, RecordPosition> firsts = firstSince(cut, time);
+    return cut.stream()
+        .filter(range -> {
+          RecordPosition first = firsts.get(range.partition());
+          return range.begin() == (first == null ? range.end() : first.origin().offset());
+        })
+        .map(range -> range.partition().topic())
+        .distinct()
+        .filter(topic -> mayBeIncomplete(topic, time))
+        .toList();
+  }
+
+  private boolean mayBeIncomplete(String topic, Instant since) {
+    try {
+      return completeSince(topic).filter(since::isBefore).isPresent();
+    } catch (ConfigurationException _) {
+      return true;
     }
   }
 
@@ -70,39 +100,39 @@ public record TopicRetention(KafkaSettings kafka, String group) {
    * Kafka does not say when a deleted record was written, so this starts from the oldest that
    * remains.
    *
-   * @param since maps a partition and the time of its oldest record to the partition's result
+   * @param start maps a partition and the time of its oldest record to the partition's result
    */
-  private Optional<Instant> completeSince(
-      List<PartitionLag> all, BiFunction<PartitionLag, Instant, Instant> since) {
-    try (var consumer = OperatorClients.consumer(kafka)) {
-      return all.stream()
-          .filter(partition -> partition.begin() > 0)
-          .map(partition -> {
-            TopicPartition key = key(partition);
-            OffsetAndTimestamp oldest = consumer.offsetsForTimes(Map.of(key, 0L)).get(key);
-            return since.apply(
-                partition,
-                oldest == null
-                    ? Instant.now().truncatedTo(ChronoUnit.SECONDS)
-                    : Instant.ofEpochMilli(oldest.timestamp()));
-          })
-          .max(Comparator.naturalOrder());
-    }
+  private Optional<Instant> latestStart(
+      List<PartitionRange> ranges, BiFunction<PartitionRange, Instant, Instant> start) {
+    List<PartitionRange> cut = withDeletions(ranges);
+    Map<SourcePartition, RecordPosition> firsts = firstSince(cut, Instant.EPOCH);
+    Instant now = wall.instant().truncatedTo(ChronoUnit.SECONDS);
+    return cut.stream()
+        .map(range -> {
+          RecordPosition oldest = firsts.get(range.partition());
+          return start.apply(range, oldest == null ? now : oldest.timestamp());
+        })
+        .max(Comparator.naturalOrder());
+  }
+
+  private static List<PartitionRange> withDeletions(Collection<PartitionRange> ranges) {
+    return ranges.stream().filter(range -> range.begin() > 0).toList();
+  }
+
+  private Map<SourcePartition, RecordPosition> firstSince(
+      List<PartitionRange> ranges, Instant time) {
+    return ranges.isEmpty()
+        ? Map.of()
+        : cluster.firstSince(ranges.stream().map(PartitionRange::partition).toList(), time);
   }
 
   /**
    * The configs show neither a {@code deleteRecords} call nor a retention that was shorter. Both
-   * leave a partition with fewer records than its recent producers have written.
+   * leave a partition with fewer records than its recent producers have written. Not every cluster
+   * describes its producers.
    */
-  private static boolean mayHaveDeletedEarly(ClusterAdmin admin, PartitionLag partition) {
-    try {
-      return admin.recordsOfActiveProducers(key(partition)) > partition.end() - partition.begin();
-    } catch (KafkaException _) {
-      return true; // Not every cluster describes its producers.
-    }
-  }
-
-  private static TopicPartition key(PartitionLag partition) {
-    return new TopicPartition(partition.topic(), partition.partition());
+  private boolean mayHaveDeletedEarly(PartitionRange range) {
+    return cluster.recordsOfActiveProducers(range.partition()).orElse(Long.MAX_VALUE)
+        > range.end() - range.begin();
   }
 }

@@ -8,8 +8,8 @@ import io.delayline.model.SourceRecord;
 import io.delayline.ops.action.resend.RejectedRecord;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.series.SeriesQuery;
-import io.delayline.ops.fact.stored.ParkedRowReader;
 import io.delayline.ops.fact.stored.SliceLocator;
+import io.delayline.ops.fact.stored.StoredMessages;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.TopicScanner.ScanLimit;
 import io.delayline.order.RecordPosition;
@@ -34,7 +34,7 @@ import java.util.function.Function;
 public record FindSources(
     Config config,
     DynamoStores table,
-    ParkedRowReader rows,
+    StoredMessages rows,
     Optional<SliceLocator> slices,
     CheckpointStore checkpoints,
     Withdrawals arrivals,

@@ -74,7 +74,10 @@ record LiveFindKafka(DeploymentClient client) implements FindKafka {
 
   @Override
   public boolean scanRange(PurgeRule purge, Duration timeLimit, Consumer<DelayedMessage> visitor) {
-    var coverage = new WrittenRangeScan(client, PurgeRange.of(purge), timeLimit).run(visitor);
+    var coverage =
+        new WrittenRangeScan(
+                client.ports().cluster(), client.ports().readSettings(), client.ports().wall())
+            .run(PurgeRange.of(purge), timeLimit, visitor);
     return coverage.complete() && !coverage.mayBeDeleted();
   }
 

@@ -7,8 +7,8 @@ import io.delayline.model.ObjectRange;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.fact.stored.ParkedRowReader;
 import io.delayline.ops.fact.stored.SliceLocator;
+import io.delayline.ops.fact.stored.StoredMessages;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param origin selects one of several records with the same id and due second; empty for any
  */
 record ParkedMessageLookup(
-    ParkedRowReader rows,
+    StoredMessages rows,
     Optional<SliceSearch> slices,
     CheckpointStore checkpoints,
     Withdrawals arrivals,
@@ -153,7 +153,7 @@ record ParkedMessageLookup(
 
   private Stream<MatchingRow> findInline(RowPartitionKey key, String target, MessageId id) {
     return rows.readAll(key)
-        .filter(row -> ParkedRowReader.reference(row).isEmpty())
+        .filter(row -> StoredMessages.reference(row).isEmpty())
         .flatMap(row ->
             matching(rows.messages(row), target, id)
                 .map(message ->

@@ -12,7 +12,7 @@ import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SliceReference;
 import io.delayline.ops.base.MessageView;
 import io.delayline.ops.base.QueryJson;
-import io.delayline.ops.fact.stored.ParkedRowReader;
+import io.delayline.ops.fact.stored.StoredMessages;
 import io.delayline.ops.query.inspect.AwsCliItemParser.ParsedItem;
 import io.delayline.relay.park.ParkedStore.MalformedItem;
 import io.delayline.relay.park.ParkedStore.StoredItem;
@@ -65,7 +65,7 @@ public record StoredDataInspector(boolean payload, int maxRecords) {
   }
 
   /** Decodes the rows of a partition key. */
-  public List<InspectedItem> inspectRows(ParkedRowReader rows, RowPartitionKey key) {
+  public List<InspectedItem> inspectRows(StoredMessages rows, RowPartitionKey key) {
     AtomicInteger slices = new AtomicInteger();
     RowDecoder decoder =
         row ->

@@ -51,7 +51,7 @@ final class ClusterForListing implements PendingKafka {
     this.kafka = client.kafka();
     this.topics = delayTopics;
     String group = client.groupId();
-    this.retention = new TopicRetention(kafka, group);
+    this.retention = new TopicRetention(client.ports().cluster(), client.ports().wall());
     for (var lag : ConsumerGroupLag.of(kafka, group, topics, TIMEOUT)) {
       var partition = new TopicPartition(lag.topic(), lag.partition());
       begins.put(partition, lag.begin());

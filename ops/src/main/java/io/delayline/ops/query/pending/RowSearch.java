@@ -13,8 +13,8 @@ import io.delayline.model.SliceReference;
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.base.Lazy;
 import io.delayline.ops.fact.stored.BundleReader;
-import io.delayline.ops.fact.stored.ParkedRowReader;
 import io.delayline.ops.fact.stored.SliceLocator;
+import io.delayline.ops.fact.stored.StoredMessages;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.relay.park.ParkedStore;
@@ -221,7 +221,7 @@ final class RowSearch {
         range.overflowSince().isPresent()
             ? LONGEST_OUTAGE
             : Duration.ofSeconds(2 * slices.windowSeconds()));
-    var rows = new ParkedRowReader(sources.table().parkedStore(), sources.bundles());
+    var rows = new StoredMessages(sources.table().parkedStore(), sources.bundles());
     long second = nextRowSecond(Math.min(mixedFrom, slices.windowOf(range.from())), nextDue);
     while (check.wants(PendingCursor.before(second))) {
       List<RowPartitionKey> keys = new ArrayList<>();

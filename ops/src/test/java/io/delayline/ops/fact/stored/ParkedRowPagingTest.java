@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class ParkedRowPagingTest {
   private final TestTable table = new TestTable();
-  private final ParkedRowReader reader =
-      new ParkedRowReader(table.rows(), new BundleReader(() -> ObjectStore.NONE));
+  private final StoredMessages reader =
+      new StoredMessages(table.rows(), new BundleReader(() -> ObjectStore.NONE));
 
   @Test
   void readsPagesLazily() {

@@ -13,7 +13,7 @@ import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.OpsFixtures;
 import io.delayline.ops.fact.stored.BundleReader;
-import io.delayline.ops.fact.stored.ParkedRowReader;
+import io.delayline.ops.fact.stored.StoredMessages;
 import io.delayline.ops.fact.withdrawal.ArrivalFixture;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
@@ -32,7 +32,7 @@ final class ParkedMessageFixture {
 
   ParkedMessageLookup parked() {
     return new ParkedMessageLookup(
-        new ParkedRowReader(table.rows(), new BundleReader(() -> ObjectStore.NONE)),
+        new StoredMessages(table.rows(), new BundleReader(() -> ObjectStore.NONE)),
         Optional.empty(),
         table.checkpoints(),
         stores.query(),

@@ -5,6 +5,7 @@ import io.delayline.codec.UnreadableBundleException;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SliceReference;
+import io.delayline.ops.source.table.Table;
 import io.delayline.relay.park.ParkedStore;
 import io.delayline.relay.park.ParkedStore.RowPage;
 import io.delayline.relay.park.ParkedStore.StoredItem;
@@ -12,8 +13,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Streams the rows of a partition key in sort key order, reading pages lazily. */
-public record ParkedRowReader(ParkedStore store, BundleReader bundles) {
+/**
+ * Streams the rows of a partition key in sort key order, reading pages lazily. {@link TableScanner}
+ * reads the rows of all keys.
+ */
+public record StoredMessages(ParkedStore store, BundleReader bundles) {
+  /** Opens the table. The bucket is opened when a slice is read. */
+  public static StoredMessages of(Table table) {
+    return new StoredMessages(table.stores().parkedStore(), new BundleReader(table::objects));
+  }
+
   /**
    * Returns all rows of a key.
    *

@@ -1,0 +1,75 @@
+package io.delayline.ops.fact.output;
+
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.fact.topic.TopicRetention;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.Scan;
+import io.delayline.runtime.ConfigurationException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Reads what the replicas have written to the targets and the dead-letter topics. An operator may
+ * lack the permissions for a target, so a failure is a {@link Coverage}. Thread-safe.
+ */
+public record Outputs(Cluster cluster, InstantSource wall) {
+  /** Visits a topic's outputs since a time, until the limit passes or the visitor returns false. */
+  public Coverage search(String topic, Instant since, Duration limit, Predicate<Output> visitor) {
+    Scan scan = Scan.of(topic).since(since).within(limit);
+    return attempt(
+        topic,
+        () -> new Coverage.Scanned(cluster.scan(scan, record -> visitor.test(new Output(record)))));
+  }
+
+  /**
+   * Visits all outputs of a topic, and then checks how far back it has retained them.
+   *
+   * @param since empty for the beginning
+   */
+  public Coverage readAll(String topic, Optional<Instant> since, Consumer<Output> visitor) {
+    return attempt(
+        topic,
+        () -> {
+          cluster.forEach(
+              Scan.of(topic).since(since), record -> visitor.accept(new Output(record)));
+          return new Coverage.Retained(
+              new TopicRetention(cluster, wall).completeSince(topic).orElse(Instant.MIN));
+        });
+  }
+
+  /** Returns the messages that a target has received since a time. */
+  public ArrivedMessages deliveries(String target, Instant since) {
+    return ArrivedMessages.collect(visitor -> readAll(target, Optional.of(since), visitor), true);
+  }
+
+  /** Returns the messages that a dead-letter topic has received since a time. */
+  public ArrivedMessages deadLetters(String topic, Instant since) {
+    return ArrivedMessages.collect(visitor -> readAll(topic, Optional.of(since), visitor), false);
+  }
+
+  private Coverage attempt(String topic, Supplier<Coverage> read) {
+    try {
+      return read.get();
+    } catch (ConfigurationException e) {
+      return isMissing(topic)
+          ? new Coverage.NoTopic()
+          : new Coverage.Failed(String.valueOf(e.getMessage()));
+    } catch (ServiceUnavailableException e) {
+      return new Coverage.Failed(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Returns false unless the brokers say that there is no such topic. */
+  public boolean isMissing(String topic) {
+    try {
+      return cluster.partitionCount(topic).isEmpty();
+    } catch (ConfigurationException | ServiceUnavailableException _) {
+      return false;
+    }
+  }
+}
