@@ -12,13 +12,13 @@ import io.delayline.local.drill.Site;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.action.change.CancelAndRescheduleService;
 import io.delayline.ops.action.change.ChangeOutcome;
-import io.delayline.ops.action.resend.DeadLetterFilter;
-import io.delayline.ops.action.resend.DeadLetterListing;
-import io.delayline.ops.action.resend.DeadLetterMetadata;
-import io.delayline.ops.action.resend.DeadLetterQuery;
+import io.delayline.ops.action.resend.DeadLetterActions;
 import io.delayline.ops.action.resend.HeaderOverrides;
 import io.delayline.ops.action.resend.ResendResult;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.deadletter.DeadLetterFilter;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.DeadLetters;
 import io.delayline.ops.query.find.IndexedMessageLookup;
 import io.delayline.testkit.PromotedSite;
 import java.io.IOException;
@@ -118,10 +118,11 @@ class ResendIT {
             .atMost(TIMEOUT)
             .until(
                 () ->
-                    DeadLetterListing.find(client, all).all().stream()
-                        .filter(letter -> letter.origin().equals(origin))
-                        .map(DeadLetterMetadata::position)
-                        .toList(),
+                    new DeadLetters(client.ports().cluster(), client::deadLetterTopics)
+                        .find(all).all().stream()
+                            .filter(letter -> letter.origin().equals(origin))
+                            .map(DeadLetterMetadata::position)
+                            .toList(),
                 found -> !found.isEmpty());
     return new DeadLetterFilter(
         positions, Optional.empty(), List.of(), Optional.empty(), Optional.empty());
@@ -129,7 +130,7 @@ class ResendIT {
 
   private static void resendDespiteNewerMessage(String origin, Map<String, String> set) {
     var overrides = new HeaderOverrides(set, Set.of());
-    var query = new DeadLetterQuery(client);
+    var query = new DeadLetterActions(client);
     DeadLetterFilter letter = awaitDeadLetter(origin);
     assertThat(query.resend(letter, overrides, _ -> {}))
         .extracting(
@@ -236,7 +237,7 @@ class ResendIT {
                 records.delay(message, Schedule.after(Duration.ofDays(900)).withId("skewed")),
                 now + 4_000));
     send(stamped(records.cancel(orders, message.key(), "skewed"), now));
-    var query = new DeadLetterQuery(client);
+    var query = new DeadLetterActions(client);
     var overrides = new HeaderOverrides(Map.of("delay-for", "1d"), Set.of());
     assertThat(query.resend(awaitDeadLetter(rejected), overrides, _ -> {}).warnings())
         .singleElement()
@@ -333,7 +334,10 @@ class ResendIT {
     assertThat(cli.run(1, send + " --dry-run")).contains("TARGET_REFUSED", "from 100000");
     Matcher sent = Pattern.compile("Sent (\\S+)").matcher(cli.run(1, send));
     assertThat(sent.find()).isTrue();
-    assertThat(DeadLetterListing.find(client, awaitDeadLetter(sent.group(1))).all())
+    assertThat(
+            new DeadLetters(client.ports().cluster(), client::deadLetterTopics)
+                .find(awaitDeadLetter(sent.group(1)))
+                .all())
         .map(DeadLetterMetadata::code)
         .containsExactly("TARGET_REFUSED");
   }

@@ -2,13 +2,8 @@ package io.delayline.ops.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.delayline.model.RecordOrigin;
-import io.delayline.ops.action.resend.DeadLetterDetails;
-import io.delayline.ops.action.resend.DeadLetterFilter;
-import io.delayline.ops.action.resend.DeadLetterListing;
-import io.delayline.ops.action.resend.DeadLetterMetadata;
-import io.delayline.ops.action.resend.DeadLetterPage;
-import io.delayline.ops.action.resend.DeadLetterQuery;
-import io.delayline.ops.action.resend.DeadLetterQuery.DismissResult;
+import io.delayline.ops.action.resend.DeadLetterActions;
+import io.delayline.ops.action.resend.DeadLetterActions.DismissResult;
 import io.delayline.ops.action.resend.HeaderOverrides;
 import io.delayline.ops.action.resend.ResendResult;
 import io.delayline.ops.base.Deadline;
@@ -17,8 +12,14 @@ import io.delayline.ops.base.RecordView;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.cli.text.DeadLetterText;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.deadletter.DeadLetterFilter;
+import io.delayline.ops.fact.deadletter.DeadLetterListing;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.DeadLetters;
 import io.delayline.ops.fact.settings.ReplicaRules;
-import io.delayline.ops.source.TopicScanner.ScanLimit;
+import io.delayline.ops.query.deadletter.DeadLetterDetails;
+import io.delayline.ops.query.deadletter.DeadLetterPage;
+import io.delayline.ops.query.deadletter.DeadLetterQuery;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +86,10 @@ public final class DeadLettersCommand {
                 + " policies may be missing. Run 'delayline check'.");
       }
       Instant now = Instant.now();
-      var query = new DeadLetterQuery(rules.client());
+      var query =
+          new DeadLetterQuery(
+              new DeadLetters(client.ports().cluster(), rules.client()::deadLetterTopics),
+              client.ports().wall());
       DeadLetterPage page = query.summary(options.toFilter(now), limit, now).oldestFirst();
       if (page.letters().isEmpty()) {
         TopicWarning.printIfMistyped(client, options.topic());
@@ -126,11 +130,12 @@ public final class DeadLettersCommand {
       DeadLetterFilter filter = options.toFilter(Instant.now());
       DeadLetterListing listing =
           filter.positions().isEmpty()
-              ? DeadLetterListing.find(client, filter)
-              : DeadLetterListing.at(client, Set.copyOf(filter.positions()), ScanLimit.NONE);
+              ? new DeadLetters(client.ports().cluster(), client::deadLetterTopics).find(filter)
+              : new DeadLetters(client.ports().cluster(), client::deadLetterTopics)
+                  .at(Set.copyOf(filter.positions()), scan -> scan);
       for (RecordOrigin position : selectPositions(listing, filter, limit)) {
         Optional<DeadLetterDetails> letter =
-            new DeadLetterQuery(client)
+            new DeadLetters(client.ports().cluster(), client::deadLetterTopics)
                 .read(position)
                 .map(record -> DeadLetterDetails.of(record, listing.stateAt(position), payload));
         letter.ifPresentOrElse(shown.letters()::add, () -> shown.notFound().add(position));
@@ -201,14 +206,15 @@ public final class DeadLettersCommand {
     try (DeploymentClient client = connection.createClient()) {
       DeadLetterListing selection;
       try (var _ = ProgressReporter.start("Reading dead letters")) {
-        selection = DeadLetterListing.find(client, filter);
+        selection =
+            new DeadLetters(client.ports().cluster(), client::deadLetterTopics).find(filter);
       }
       output.printText(
           DeadLetterText.selection(DeadLetterPage.of(selection, null, 0, Instant.now()), "resend"));
       if (dryRun || !confirmed || selection.open().isEmpty()) {
         ResendResult expected;
         try (var _ = ProgressReporter.start("Checking")) {
-          expected = new DeadLetterQuery(client).dryRun(selection, overrides, Deadline.UNLIMITED);
+          expected = new DeadLetterActions(client).dryRun(selection, overrides, Deadline.UNLIMITED);
         }
         output.printText(DeadLetterText.dryRun(expected));
         if (dryRun
@@ -242,7 +248,8 @@ public final class DeadLettersCommand {
     try (DeploymentClient client = connection.createClient()) {
       DeadLetterListing selection;
       try (var _ = ProgressReporter.start("Reading dead letters")) {
-        selection = DeadLetterListing.find(client, filter);
+        selection =
+            new DeadLetters(client.ports().cluster(), client::deadLetterTopics).find(filter);
       }
       DeadLetterPage page = DeadLetterPage.of(selection, null, 0, Instant.now());
       output.printText(
@@ -252,7 +259,7 @@ public final class DeadLettersCommand {
       if (!dryRun
           && selected > 0
           && (confirmed || Confirmation.ask(question, "Add --yes or --dry-run."))) {
-        DismissResult result = new DeadLetterQuery(client).dismiss(selection, undo);
+        DismissResult result = new DeadLetterActions(client).dismiss(selection, undo);
         output.print(
             result,
             List.of(result.changed() + (undo ? " reopened" : " dismissed; --undo reopens them")));
@@ -266,7 +273,7 @@ public final class DeadLettersCommand {
   private static ResendResult send(
       DeploymentClient client, DeadLetterFilter filter, HeaderOverrides overrides) {
     try (var progress = ProgressReporter.start("Resending")) {
-      return new DeadLetterQuery(client)
+      return new DeadLetterActions(client)
           .resend(
               filter,
               overrides,

@@ -2,9 +2,11 @@ package io.delayline.ops.console;
 
 import io.delayline.config.Config;
 import io.delayline.ops.action.purge.PurgeEditor;
-import io.delayline.ops.action.resend.DeadLetterQuery;
+import io.delayline.ops.action.resend.DeadLetterActions;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.deadletter.DeadLetters;
 import io.delayline.ops.fact.settings.ReplicaRules;
+import io.delayline.ops.query.deadletter.DeadLetterQuery;
 import io.delayline.ops.query.overview.InstallationMonitor;
 import io.delayline.runtime.ConfigurationException;
 import io.javalin.Javalin;
@@ -58,7 +60,13 @@ public final class ConsoleServer implements AutoCloseable {
     var messages = new MessageApi(client, options.showPayloads(), changes);
     var series = new SeriesApi(client, changes);
     var deadLetters =
-        new DeadLetterApi(new DeadLetterQuery(client), options.showPayloads(), changes);
+        new DeadLetterApi(
+            new DeadLetterQuery(
+                new DeadLetters(client.ports().cluster(), client::deadLetterTopics),
+                client.ports().wall()),
+            new DeadLetterActions(client),
+            options.showPayloads(),
+            changes);
     routes =
         List.of(
             ApiRoute.query("/api/session", _ -> session(client)),

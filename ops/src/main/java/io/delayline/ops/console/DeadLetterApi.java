@@ -2,15 +2,16 @@ package io.delayline.ops.console;
 
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
-import io.delayline.ops.action.resend.DeadLetterDetails;
-import io.delayline.ops.action.resend.DeadLetterFilter;
-import io.delayline.ops.action.resend.DeadLetterListing;
-import io.delayline.ops.action.resend.DeadLetterPage;
-import io.delayline.ops.action.resend.DeadLetterQuery;
+import io.delayline.ops.action.resend.DeadLetterActions;
 import io.delayline.ops.action.resend.HeaderOverrides;
 import io.delayline.ops.action.resend.ResendProgress;
 import io.delayline.ops.action.resend.ResendResult;
 import io.delayline.ops.base.TimeArguments;
+import io.delayline.ops.fact.deadletter.DeadLetterFilter;
+import io.delayline.ops.fact.deadletter.DeadLetterListing;
+import io.delayline.ops.query.deadletter.DeadLetterDetails;
+import io.delayline.ops.query.deadletter.DeadLetterPage;
+import io.delayline.ops.query.deadletter.DeadLetterQuery;
 import io.javalin.http.ConflictResponse;
 import io.javalin.http.NotFoundResponse;
 import java.time.Duration;
@@ -31,6 +32,7 @@ final class DeadLetterApi {
   private static final ResendProgress NO_PROGRESS = new ResendProgress(0, 0, 0);
 
   private final DeadLetterQuery query;
+  private final DeadLetterActions actions;
   private final boolean showPayloads;
   private final ConsoleAuditLog changes;
   private volatile ResendStatus status =
@@ -67,8 +69,13 @@ final class DeadLetterApi {
   /** What an operator should know before confirming a resend. */
   record ResendWarnings(List<String> warnings, int failed, List<String> errors, String due) {}
 
-  DeadLetterApi(DeadLetterQuery query, boolean showPayloads, ConsoleAuditLog changes) {
+  DeadLetterApi(
+      DeadLetterQuery query,
+      DeadLetterActions actions,
+      boolean showPayloads,
+      ConsoleAuditLog changes) {
     this.query = query;
+    this.actions = actions;
     this.showPayloads = showPayloads;
     this.changes = changes;
   }
@@ -86,8 +93,8 @@ final class DeadLetterApi {
 
   ResendWarnings warnings(ApiRequest request) {
     HeaderOverrides overrides = overrides(request);
-    DeadLetterListing listing = query.newest(filter(request));
-    ResendResult expected = query.dryRun(listing, overrides, DRY_RUN_TIME);
+    DeadLetterListing listing = query.letters().newest(filter(request));
+    ResendResult expected = actions.dryRun(listing, overrides, DRY_RUN_TIME);
     return new ResendWarnings(
         expected.warnings(),
         expected.failures().size(),
@@ -147,7 +154,7 @@ final class DeadLetterApi {
           changes.run(
               "resend",
               request,
-              () -> ResendStatus.finished(query.resend(filter, overrides, this::report)));
+              () -> ResendStatus.finished(actions.resend(filter, overrides, this::report)));
     } catch (RuntimeException e) {
       status =
           new ResendStatus(
@@ -163,14 +170,12 @@ final class DeadLetterApi {
     status = ResendStatus.running(progress);
   }
 
-  DeadLetterQuery.DismissResult dismiss(ApiRequest request) {
+  DeadLetterActions.DismissResult dismiss(ApiRequest request) {
     request.allowOnly("position", "target", "code", "since", "until", "undo");
     DeadLetterFilter filter = reviewedFilter(request);
     boolean undo = request.flag("undo");
     return changes.run(
-        "dismiss",
-        request,
-        () -> query.dismiss(DeadLetterListing.find(query.client(), filter), undo));
+        "dismiss", request, () -> actions.dismiss(query.letters().find(filter), undo));
   }
 
   /** A change must not include dead letters that arrived after the operator saw the list. */

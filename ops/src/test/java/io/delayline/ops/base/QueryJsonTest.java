@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.OpsFixtures;
-import io.delayline.ops.action.resend.DeadLetterDetails;
-import io.delayline.ops.action.resend.DeadLetterState;
 import io.delayline.ops.cli.text.DeadLetterText;
+import io.delayline.ops.fact.deadletter.DeadLetterState;
+import io.delayline.ops.query.deadletter.DeadLetterDetails;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -9,12 +9,12 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.delayline.compat.Released;
 import io.delayline.ops.action.change.ChangeResult;
 import io.delayline.ops.action.purge.PurgeEditor;
-import io.delayline.ops.action.resend.DeadLetterPage;
-import io.delayline.ops.action.resend.DeadLetterQuery;
+import io.delayline.ops.action.resend.DeadLetterActions;
 import io.delayline.ops.action.resend.ResendResult;
 import io.delayline.ops.base.QueryJson;
 import io.delayline.ops.fact.series.SeriesPage;
 import io.delayline.ops.query.backlog.BacklogReport;
+import io.delayline.ops.query.deadletter.DeadLetterPage;
 import io.delayline.ops.query.find.FindResult;
 import io.delayline.ops.query.inspect.CheckpointReport;
 import io.delayline.ops.query.inspect.InspectedItem;
@@ -33,7 +33,7 @@ class ReleasedJsonOutputTest {
           Map.entry("backlog ", BacklogReport.class),
           Map.entry("cancel ", ChangeResult.class),
           Map.entry("check ", CheckCommand.CheckReport.class),
-          Map.entry("dead-letters dismiss ", DeadLetterQuery.DismissResult.class),
+          Map.entry("dead-letters dismiss ", DeadLetterActions.DismissResult.class),
           Map.entry("dead-letters list ", DeadLetterPage.class),
           Map.entry("dead-letters resend ", ResendResult.class),
           Map.entry("dead-letters show ", DeadLettersCommand.ShownDeadLetters.class),

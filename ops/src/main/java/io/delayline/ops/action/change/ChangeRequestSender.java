@@ -5,13 +5,12 @@ import io.delayline.model.DurationFormat;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.action.resend.DeadLetterListing;
-import io.delayline.ops.action.resend.DeadLetterMetadata;
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.DeadLetters;
 import io.delayline.ops.source.TopicAdmin;
-import io.delayline.ops.source.TopicScanner;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DeferrableRecords;
 import io.delayline.relay.intake.PartitionOffsets;
@@ -195,12 +194,11 @@ record ChangeRequestSender(
         requests.stream()
             .map(each -> each.position.timestamp().minus(CLOCK_SKEW_MARGIN))
             .min(Comparator.naturalOrder());
-    return DeadLetterListing.scan(
-            client, since, TopicScanner.ScanLimit.NONE, letter -> origins.contains(letter.origin()))
-        .all()
-        .stream()
-        .collect(
-            Collectors.toMap(DeadLetterMetadata::origin, letter -> letter, (first, _) -> first));
+    return new DeadLetters(client.ports().cluster(), client::deadLetterTopics)
+        .list(scan -> scan.since(since), letter -> origins.contains(letter.origin())).all().stream()
+            .collect(
+                Collectors.toMap(
+                    DeadLetterMetadata::origin, letter -> letter, (first, _) -> first));
   }
 
   private static ChangeResult rejected(WrittenRequest request, DeadLetterMetadata letter) {

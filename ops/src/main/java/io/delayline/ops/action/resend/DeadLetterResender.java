@@ -128,8 +128,8 @@ public final class DeadLetterResender implements AutoCloseable {
             .forEach(records::add);
         records.add(
             resend.isWithdrawn()
-                ? ResendMarkers.dismissalOf(resend.letter(), /* undo= */ false)
-                : ResendMarkers.markerOf(resend.letter()));
+                ? MarkerRecords.dismissalOf(resend.letter(), /* undo= */ false)
+                : MarkerRecords.markerOf(resend.letter()));
       }
       precondition.check(batch, written); // Leaves little to read while the transaction is open.
       producer.beginTransaction();

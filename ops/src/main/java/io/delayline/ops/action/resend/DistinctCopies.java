@@ -9,6 +9,7 @@ import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.relay.headers.RecordDecoder;
 import java.time.Instant;
 import java.util.ArrayList;

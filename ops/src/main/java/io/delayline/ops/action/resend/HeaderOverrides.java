@@ -1,6 +1,8 @@
 package io.delayline.ops.action.resend;
 
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.model.ApplicationId;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
@@ -12,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -108,5 +111,15 @@ public record HeaderOverrides(Map<String, String> set, Set<String> unset) {
       kept = HeaderNormalizer.effective(kept);
     }
     return kept;
+  }
+
+  /** Returns the key that a copy has; empty if it has no id. */
+  Optional<IndexKey> applyTo(IndexKey own) {
+    return unset.contains(HeaderNames.ID)
+        ? Optional.empty()
+        : Optional.of(
+            new IndexKey(
+                set.getOrDefault(HeaderNames.TOPIC, own.topic()),
+                new ApplicationId(set.getOrDefault(HeaderNames.ID, own.delayId()))));
   }
 }

@@ -1,5 +1,6 @@
 package io.delayline.ops.action.resend;
 
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.Deadline;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.intake.RecordReader;
 import java.time.Duration;

@@ -9,6 +9,8 @@ import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.RejectedRecord;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.RecordDecoder;
 import java.util.ArrayList;

@@ -9,6 +9,9 @@ import io.delayline.model.Rejection;
 import io.delayline.ops.action.resend.ResendRecordBuilder.NotResendableException;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.deadletter.DeadLetterListing;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.ResendMarkers;
 import io.delayline.ops.fact.settings.ReplicaRules;
 import io.delayline.ops.fact.topic.RejectionForecast;
 import io.delayline.order.RecordPosition;
@@ -143,7 +146,7 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
     }
     var written = resend.upTo().orElse(new RecordPosition(letter.time(), letter.position()));
     Optional<RecordPosition> newer =
-        letter.record().key(overrides).stream()
+        letter.record().key().flatMap(overrides::applyTo).stream()
             .filter(key -> client().config().cancellation().idIndex().matches(key.topic()))
             .map(key -> IndexRange.all(key, IndexEntry.EntryKind.MESSAGE))
             .flatMap(range -> client().table().idIndex().latest(range, LATEST_MESSAGES).stream())

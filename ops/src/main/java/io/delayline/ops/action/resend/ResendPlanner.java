@@ -7,6 +7,8 @@ import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.ConcurrentReads;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.RejectedRecord;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.intake.RecordReader;
 import java.util.ArrayList;

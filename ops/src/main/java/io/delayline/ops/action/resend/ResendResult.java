@@ -1,6 +1,9 @@
 package io.delayline.ops.action.resend;
 
 import io.delayline.model.RecordOrigin;
+import io.delayline.ops.fact.deadletter.DeadLetterListing;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.ResendMarkers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

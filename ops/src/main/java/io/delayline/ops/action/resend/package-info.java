@@ -1,4 +1,4 @@
-/** Lists dead letters and resends them transactionally. */
+/** Resends dead letters transactionally, and dismisses them. */
 @NullMarked
 package io.delayline.ops.action.resend;
 

@@ -2,11 +2,11 @@ package io.delayline.ops.cli.text;
 
 import io.delayline.model.PrintableText;
 import io.delayline.model.RecordOrigin;
-import io.delayline.ops.action.resend.DeadLetterDetails;
-import io.delayline.ops.action.resend.DeadLetterPage;
 import io.delayline.ops.action.resend.ResendResult;
 import io.delayline.ops.base.RecordView;
 import io.delayline.ops.base.terminal.TerminalText;
+import io.delayline.ops.query.deadletter.DeadLetterDetails;
+import io.delayline.ops.query.deadletter.DeadLetterPage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

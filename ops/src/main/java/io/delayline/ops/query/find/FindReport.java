@@ -2,12 +2,12 @@ package io.delayline.ops.query.find;
 
 import io.delayline.model.MessageId;
 import io.delayline.model.RejectReason;
-import io.delayline.ops.action.resend.DeadLetterListing;
-import io.delayline.ops.action.resend.DeadLetterMetadata;
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.base.MessageView;
 import io.delayline.ops.base.terminal.TerminalText;
+import io.delayline.ops.fact.deadletter.DeadLetterListing;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.ops.fact.series.StoredSeries;
 import io.delayline.ops.query.find.MessageSearchEvidence.Absent;
 import io.delayline.ops.query.find.MessageSearchEvidence.DeadLettered;

@@ -10,9 +10,10 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.action.resend.DeadLetterListing;
-import io.delayline.ops.action.resend.DeadLetterMetadata;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.deadletter.DeadLetterListing;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.DeadLetters;
 import io.delayline.ops.fact.topic.PurgeRange;
 import io.delayline.ops.fact.topic.WrittenRangeScan;
 import io.delayline.ops.source.TopicScanner;
@@ -69,7 +70,8 @@ record LiveFindKafka(DeploymentClient client) implements FindKafka {
 
   @Override
   public DeadLetterListing deadLetters(Duration timeLimit, Predicate<DeadLetterMetadata> filter) {
-    return DeadLetterListing.scan(client, Optional.empty(), ScanLimit.of(timeLimit), filter);
+    return new DeadLetters(client.ports().cluster(), client::deadLetterTopics)
+        .list(scan -> scan.within(timeLimit), filter);
   }
 
   @Override

@@ -6,7 +6,7 @@ import io.delayline.feature.requests.check.CancellationCheck;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
-import io.delayline.ops.action.resend.DeadLetterListing;
+import io.delayline.ops.fact.deadletter.DeadLetterListing;
 import io.delayline.ops.fact.withdrawal.KnownPurges;
 import io.delayline.ops.query.find.MessageSearchEvidence.Absent;
 import io.delayline.ops.query.find.MessageSearchEvidence.CancelledUpTo;

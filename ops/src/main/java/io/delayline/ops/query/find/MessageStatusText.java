@@ -2,9 +2,9 @@ package io.delayline.ops.query.find;
 
 import io.delayline.feature.purge.PurgeRule;
 import io.delayline.model.PrintableText;
-import io.delayline.ops.action.resend.DeadLetterMetadata;
-import io.delayline.ops.action.resend.RejectedRecord;
 import io.delayline.ops.base.MessageView;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.RejectedRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,12 @@
 package io.delayline.ops.action.resend;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.compat.Released;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.OpsFixtures;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +19,7 @@ class ReleasedResendMarkerTest {
   @Test
   void writesTheReleasedMarkerWithAHash() {
     var letter = OpsFixtures.deadLetter(new RecordOrigin("delay.eu-1.dlt", 2, 17));
-    var marker = ResendMarkers.markerOf(OpsFixtures.metadata(letter));
+    var marker = MarkerRecords.markerOf(OpsFixtures.metadata(letter));
     marker.headers().remove("delayed-resent-hash"); // Released versions ignore other headers.
 
     List<String> fields = new ArrayList<>();
@@ -45,41 +43,23 @@ class ReleasedResendMarkerTest {
     Released.assertIdentical(
         "0.3.0/kafka/resend-hashes.txt",
         Stream.of(letter, tombstone)
-            .map(record -> ResendMarkers.markerOf(OpsFixtures.metadata(record)).headers())
+            .map(record -> MarkerRecords.markerOf(OpsFixtures.metadata(record)).headers())
             .map(marker -> new String(marker.lastHeader("delayed-resent-hash").value(), UTF_8))
             .toList());
   }
 
   /** Each line holds the headers of one marker. */
   @Test
-  void writesAndObeysTheReleasedDismissalAndItsUndo() {
+  void writesTheReleasedDismissalAndItsUndo() {
     String fixture = "0.4.0/kafka/dismissal-markers.txt";
     var letter = OpsFixtures.metadata(OpsFixtures.deadLetter(new RecordOrigin("delay.dlt", 2, 17)));
     Released.assertIdentical(
         fixture,
         Stream.of(false, true)
             .map(undo ->
-                Stream.of(ResendMarkers.dismissalOf(letter, undo).headers().toArray())
+                Stream.of(MarkerRecords.dismissalOf(letter, undo).headers().toArray())
                     .map(header -> header.key() + "=" + new String(header.value(), UTF_8))
                     .collect(Collectors.joining(" ")))
             .toList());
-
-    var markers = new ResendMarkers();
-    markers.list(letter);
-    markers.read(marker(18, Released.lines(fixture).getFirst()));
-    assertThat(markers.isDismissed(letter)).isTrue();
-    markers.read(marker(19, Released.lines(fixture).getLast()));
-    assertThat(markers.isDismissed(letter)).isFalse();
-    assertThat(markers.covers(letter)).as("counts as resent").isFalse();
-  }
-
-  private static SourceRecord marker(long offset, String line) {
-    List<Header> headers =
-        Stream.of(line.split(" "))
-            .map(header -> header.split("=", 2))
-            .map(pair -> Header.of(pair[0], pair[1]))
-            .toList();
-    return new SourceRecord(
-        new RecordOrigin("delay.dlt", 2, offset), Instant.EPOCH, null, null, headers);
   }
 }

@@ -15,6 +15,8 @@ import io.delayline.model.SourceRecord;
 import io.delayline.ops.OpsFixtures;
 import io.delayline.ops.action.resend.ResendRecordBuilder.NotResendableException;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.RejectedRecord;
 import io.delayline.ops.fact.topic.RejectionForecast;
 import io.delayline.ops.source.TopicFacts;
 import io.delayline.order.RecordPosition;

@@ -1,28 +1,27 @@
-package io.delayline.ops.action.resend;
+package io.delayline.ops.fact.deadletter;
 
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.terminal.TerminalText;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * Writes resend markers, and collects those of one scan. A marker follows its dead letter in the
+ * Defines resend markers, and collects those of one scan. A marker follows its dead letter in the
  * same partition and names it by its {@link RejectedRecord#hash}. It also holds the position, which
  * is all that 0.2.0 and earlier write and read, and which a mirror invalidates.
  *
  * <p>A dismissal and its undo are such markers with one more header. Versions that do not know it
  * take the dead letter for resent, so they never send what an operator has dismissed.
  */
-final class ResendMarkers {
+public final class ResendMarkers {
   /** {@code true} for a dismissal, {@code false} for its undo. */
   private static final String DISMISSED = "delayed-dismissed";
 
@@ -49,24 +48,17 @@ final class ResendMarkers {
     }
   }
 
-  @SuppressWarnings("NullAway") // Kafka takes null for the key and the value
-  static ProducerRecord<byte[], byte[]> markerOf(DeadLetterMetadata letter) {
-    RecordOrigin position = letter.position();
-    var marker =
-        new ProducerRecord<byte[], byte[]>(position.topic(), position.partition(), null, null);
-    marker
-        .headers()
-        .add(HeaderNames.DELAYED_RESENT, position.toString().getBytes(StandardCharsets.UTF_8))
-        .add(
-            HeaderNames.DELAYED_RESENT_HASH,
-            letter.record().hash().getBytes(StandardCharsets.UTF_8));
-    return marker;
+  /** Returns the headers of the marker that says that a dead letter was resent. */
+  public static List<Header> markerOf(DeadLetterMetadata letter) {
+    return List.of(
+        Header.of(HeaderNames.DELAYED_RESENT, letter.position().toString()),
+        Header.of(HeaderNames.DELAYED_RESENT_HASH, letter.record().hash()));
   }
 
-  static ProducerRecord<byte[], byte[]> dismissalOf(DeadLetterMetadata letter, boolean undo) {
-    var marker = markerOf(letter);
-    marker.headers().add(DISMISSED, String.valueOf(!undo).getBytes(StandardCharsets.UTF_8));
-    return marker;
+  public static List<Header> dismissalOf(DeadLetterMetadata letter, boolean undo) {
+    List<Header> headers = new ArrayList<>(markerOf(letter));
+    headers.add(Header.of(DISMISSED, String.valueOf(!undo)));
+    return headers;
   }
 
   /** Returns markers that can be asked about any dead letter, which then needs no memory. */
@@ -128,7 +120,7 @@ final class ResendMarkers {
   }
 
   /** Omits each dead letter that the marker of an earlier one in the list will cover. */
-  static List<DeadLetterMetadata> withoutDuplicates(List<DeadLetterMetadata> letters) {
+  public static List<DeadLetterMetadata> withoutDuplicates(List<DeadLetterMetadata> letters) {
     Set<Object> seen = new HashSet<>();
     return letters.stream()
         .filter(letter ->

@@ -1,4 +1,4 @@
-package io.delayline.ops.action.resend;
+package io.delayline.ops.fact.deadletter;
 
 /** What has been done with a dead letter. */
 public enum DeadLetterState {

@@ -1,10 +1,12 @@
-package io.delayline.ops.action.resend;
+package io.delayline.ops.query.deadletter;
 
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.RecordView;
 import io.delayline.ops.base.terminal.TerminalText;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.DeadLetterState;
 import java.time.Instant;
 import java.util.Optional;
 

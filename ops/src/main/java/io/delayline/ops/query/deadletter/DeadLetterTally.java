@@ -1,5 +1,8 @@
-package io.delayline.ops.action.resend;
+package io.delayline.ops.query.deadletter;
 
+import io.delayline.ops.fact.deadletter.DeadLetterCursor;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.DeadLetters;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds a {@link DeadLetterPage} from dead letters in any order, and keeps only those it shows.
  */
-final class DeadLetterTally {
+final class DeadLetterTally implements DeadLetters.Summary {
 
   private static final int MAX_GROUPS = 1_000;
   private static final int MAX_CAUSES = 5;
@@ -53,7 +56,8 @@ final class DeadLetterTally {
     this.limit = Math.max(0, limit);
   }
 
-  void add(DeadLetterMetadata letter, boolean isResent, boolean isDismissed) {
+  @Override
+  public void add(DeadLetterMetadata letter, boolean isResent, boolean isDismissed) {
     DeadLetterCursor place = DeadLetterCursor.of(letter);
     var cause =
         new Cause(
@@ -83,8 +87,9 @@ final class DeadLetterTally {
     }
   }
 
-  /** Returns the number of different causes, on which the memory depends. */
-  int causes() {
+  /** Returns the number of different causes. */
+  @Override
+  public int size() {
     return all.size();
   }
 

@@ -1,4 +1,4 @@
-package io.delayline.ops.action.resend;
+package io.delayline.ops.fact.deadletter;
 
 import io.delayline.model.PrintableText;
 import io.delayline.model.RecordOrigin;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * A dead letter's place in a listing, written {@code EPOCH_MILLIS/POSITION}. New dead letters do
  * not shift it.
  */
-record DeadLetterCursor(Instant time, RecordOrigin position)
+public record DeadLetterCursor(Instant time, RecordOrigin position)
     implements Comparable<DeadLetterCursor> {
   private static final Pattern FORM = Pattern.compile("(-?\\d{1,18})/(.+)");
   private static final Comparator<DeadLetterCursor> ORDER =
@@ -21,11 +21,11 @@ record DeadLetterCursor(Instant time, RecordOrigin position)
           .thenComparingInt(cursor -> cursor.position().partition())
           .thenComparingLong(cursor -> cursor.position().offset());
 
-  static DeadLetterCursor of(DeadLetterMetadata letter) {
+  public static DeadLetterCursor of(DeadLetterMetadata letter) {
     return new DeadLetterCursor(letter.time(), letter.position());
   }
 
-  static DeadLetterCursor parse(String text) {
+  public static DeadLetterCursor parse(String text) {
     Matcher parts = FORM.matcher(text);
     Optional<RecordOrigin> position =
         parts.matches() ? RecordOrigin.parse(parts.group(2)) : Optional.empty();

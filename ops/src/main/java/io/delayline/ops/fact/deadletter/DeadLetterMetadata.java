@@ -1,4 +1,4 @@
-package io.delayline.ops.action.resend;
+package io.delayline.ops.fact.deadletter;
 
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -67,12 +67,12 @@ public record DeadLetterMetadata(
   /**
    * Returns whether the error code can arise only at delivery, when the message was already due.
    */
-  boolean failedAtDelivery() {
+  public boolean failedAtDelivery() {
     return passedCancelCheck() || code.equals(RejectReason.ORDER_UNKNOWN.name());
   }
 
   /** Returns whether the error code shows that the relay has found no cancel at the due time. */
-  boolean passedCancelCheck() {
+  public boolean passedCancelCheck() {
     return Stream.of(RejectReason.TARGET_UNKNOWN, RejectReason.TARGET_REFUSED, RejectReason.EXPIRED)
         .anyMatch(reason -> reason.name().equals(code));
   }

@@ -1,8 +1,9 @@
-package io.delayline.ops.action.resend;
+package io.delayline.ops.fact.deadletter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.compat.Released;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
@@ -11,10 +12,11 @@ import io.delayline.ops.base.QueryJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.kafka.clients.producer.ProducerRecord;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ResendMarkersTest {
@@ -41,21 +43,15 @@ class ResendMarkersTest {
   }
 
   private static List<Header> marker(DeadLetterMetadata letter) {
-    return headers(ResendMarkers.markerOf(letter));
+    return new ArrayList<>(ResendMarkers.markerOf(letter));
   }
 
   private static List<Header> dismissal(DeadLetterMetadata letter) {
-    return headers(ResendMarkers.dismissalOf(letter, false));
+    return ResendMarkers.dismissalOf(letter, false);
   }
 
   private static List<Header> undo(DeadLetterMetadata letter) {
-    return headers(ResendMarkers.dismissalOf(letter, true));
-  }
-
-  private static List<Header> headers(ProducerRecord<byte[], byte[]> marker) {
-    List<Header> headers = new ArrayList<>();
-    marker.headers().forEach(header -> headers.add(new Header(header.key(), header.value())));
-    return headers;
+    return ResendMarkers.dismissalOf(letter, true);
   }
 
   /** Copies the topic under another name and without the gaps that transactions leave. */
@@ -186,5 +182,28 @@ class ResendMarkersTest {
   @Test
   void aDeadLetterWithAnEmptyCancelHeaderKeepsItsId() {
     assertThat(reject(0, "delay-0-1", "delay-id", "r-7", "delay-cancel", "").id()).isEqualTo("r-7");
+  }
+
+  @Test
+  void obeyTheReleasedDismissalAndItsUndo() {
+    String fixture = "0.4.0/kafka/dismissal-markers.txt";
+    var letter = OpsFixtures.metadata(OpsFixtures.deadLetter(new RecordOrigin("delay.dlt", 2, 17)));
+    var markers = new ResendMarkers();
+    markers.list(letter);
+    markers.read(releasedMarker(18, Released.lines(fixture).getFirst()));
+    assertThat(markers.isDismissed(letter)).isTrue();
+    markers.read(releasedMarker(19, Released.lines(fixture).getLast()));
+    assertThat(markers.isDismissed(letter)).isFalse();
+    assertThat(markers.covers(letter)).as("counts as resent").isFalse();
+  }
+
+  private static SourceRecord releasedMarker(long offset, String line) {
+    List<Header> headers =
+        Stream.of(line.split(" "))
+            .map(header -> header.split("=", 2))
+            .map(pair -> Header.of(pair[0], pair[1]))
+            .toList();
+    return new SourceRecord(
+        new RecordOrigin("delay.dlt", 2, offset), Instant.EPOCH, null, null, headers);
   }
 }

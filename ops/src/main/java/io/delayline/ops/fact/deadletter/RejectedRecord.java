@@ -1,4 +1,4 @@
-package io.delayline.ops.action.resend;
+package io.delayline.ops.fact.deadletter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -67,7 +67,7 @@ public record RejectedRecord(
   }
 
   /** Returns the record's own position; empty if the dead letter has no timestamp. */
-  static Optional<RecordPosition> position(SourceRecord letter) {
+  public static Optional<RecordPosition> position(SourceRecord letter) {
     OptionalLong created = created(letter.headers());
     return Header.lastText(letter.headers(), HeaderNames.DELAYED_ORIGIN)
         .flatMap(RecordOrigin::parse)
@@ -75,17 +75,8 @@ public record RejectedRecord(
         .map(origin -> new RecordPosition(Instant.ofEpochMilli(created.getAsLong()), origin));
   }
 
-  /** Returns the key that a copy with these changes has. */
-  Optional<IndexKey> key(HeaderOverrides overrides) {
-    return key.filter(_ -> !overrides.unset().contains(HeaderNames.ID))
-        .map(own ->
-            new IndexKey(
-                overrides.set().getOrDefault(HeaderNames.TOPIC, own.topic()),
-                new ApplicationId(overrides.set().getOrDefault(HeaderNames.ID, own.delayId()))));
-  }
-
   /** Returns the headers that the record had in its delay topic. */
-  static List<Header> ownHeaders(SourceRecord letter) {
+  public static List<Header> ownHeaders(SourceRecord letter) {
     List<Header> headers = new ArrayList<>(letter.headers());
     if (created(headers).isPresent()) {
       headers.removeLast();
@@ -110,7 +101,7 @@ public record RejectedRecord(
   }
 
   /** Returns whether a dead letter without a timestamp holds this record of a delay topic. */
-  boolean hasContentOf(SourceRecord record) {
+  public boolean hasContentOf(SourceRecord record) {
     List<Header> headers = new ArrayList<>(record.headers());
     headers.removeIf(header -> HeaderNames.ON_REJECTION.contains(header.name()));
     return hash.equals(hash(record.origin().toString(), OptionalLong.empty(), record, headers));

@@ -1,11 +1,14 @@
-package io.delayline.ops.action.resend;
+package io.delayline.ops.query.deadletter;
 
 import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.RecordOrigin;
-import io.delayline.ops.action.resend.DeadLetterPage.DeadLetterCause;
 import io.delayline.ops.cli.text.DeadLetterText;
+import io.delayline.ops.fact.deadletter.DeadLetterListing;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.RejectedRecord;
+import io.delayline.ops.query.deadletter.DeadLetterPage.DeadLetterCause;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

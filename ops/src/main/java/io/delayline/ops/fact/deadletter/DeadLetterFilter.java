@@ -1,4 +1,4 @@
-package io.delayline.ops.action.resend;
+package io.delayline.ops.fact.deadletter;
 
 import io.delayline.model.RecordOrigin;
 import java.time.Instant;

@@ -1,6 +1,8 @@
-package io.delayline.ops.action.resend;
+package io.delayline.ops.query.deadletter;
 
 import io.delayline.model.RecordOrigin;
+import io.delayline.ops.fact.deadletter.DeadLetterListing;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

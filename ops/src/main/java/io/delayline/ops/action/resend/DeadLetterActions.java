@@ -1,0 +1,83 @@
+package io.delayline.ops.action.resend;
+
+import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.base.Deadline;
+import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.deadletter.DeadLetterFilter;
+import io.delayline.ops.fact.deadletter.DeadLetterListing;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.deadletter.DeadLetters;
+import io.delayline.ops.fact.settings.ReplicaRules;
+import io.delayline.runtime.ConfigurationException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Resends and dismisses an installation's dead letters. */
+public record DeadLetterActions(DeploymentClient client) {
+  /** How many dead letters a dismissal or its undo applies to, and how many it has changed. */
+  public record DismissResult(int selected, int changed) {}
+
+  /**
+   * Resends the matching dead letters that are open, and fences any other resend. Those that the
+   * relay would reject again stay open, and the withdrawn ones are dismissed.
+   */
+  public ResendResult resend(
+      DeadLetterFilter filter, HeaderOverrides overrides, Consumer<ResendProgress> progress) {
+    try (var reader = KafkaRecordReader.open(client.kafka());
+        var rules = ReplicaRules.read(client)) {
+      var resend = new ResendOperation(rules, reader, overrides);
+      try (var resender = DeadLetterResender.open(client, reader, resend.builder())) {
+        // Listing after fencing sees the markers of every earlier resend.
+        DeadLetterListing listing =
+            new DeadLetters(client.ports().cluster(), client::deadLetterTopics).find(filter);
+        return resend.run(
+            listing,
+            Deadline.UNLIMITED,
+            (plan, precondition) -> {
+              // The withdrawn ones go first, so that the progress counts only those that arrive.
+              Map<RecordOrigin, String> errors = new LinkedHashMap<>();
+              List<PlannedResend> withdrawn =
+                  plan.stream().filter(PlannedResend::isWithdrawn).toList();
+              errors.putAll(resender.send(withdrawn, precondition, _ -> {}));
+              List<PlannedResend> others =
+                  plan.stream().filter(each -> !each.isWithdrawn()).toList();
+              errors.putAll(resender.send(others, precondition, progress));
+              return errors;
+            });
+      }
+    }
+  }
+
+  /**
+   * Predicts the result of {@link #resend}. A warning says what could not be checked.
+   *
+   * @param limit the time after which no further dead letter is checked
+   */
+  public ResendResult dryRun(DeadLetterListing listing, HeaderOverrides overrides, Duration limit) {
+    try (var reader = KafkaRecordReader.open(client.kafka());
+        var rules = ReplicaRules.read(client)) {
+      return new ResendOperation(rules, reader, overrides)
+          .run(listing, limit, (_, _) -> Map.of())
+          .withNothingSent();
+    } catch (ConfigurationException | ServiceUnavailableException e) {
+      return ResendResult.unchecked(listing)
+          .withWarnings(
+              List.of("It is not known whether the relay would reject them. " + e.getMessage()));
+    }
+  }
+
+  /** Dismisses the open dead letters of a listing, or reopens its dismissed ones. */
+  public DismissResult dismiss(DeadLetterListing listing, boolean undo) {
+    List<DeadLetterMetadata> letters = listing.toDismiss(undo);
+    if (!letters.isEmpty()) {
+      client.produce(
+          letters.stream().map(letter -> MarkerRecords.dismissalOf(letter, undo)).toList());
+    }
+    return new DismissResult(letters.size(), letters.size());
+  }
+}
