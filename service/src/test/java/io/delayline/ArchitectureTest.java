@@ -303,7 +303,7 @@ class ArchitectureTest {
             .or(
                 inClasses(
                     "app.ShutdownHook",
-                    "app.WarmUpQueue",
+                    "feature.warmup.WarmUpQueue",
                     "app.RelayCommands",
                     "cli.RelayHttpClient",
                     "runtime.SystemHost",

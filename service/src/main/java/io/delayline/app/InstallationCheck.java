@@ -114,7 +114,7 @@ final class InstallationCheck {
       new TreeMap<>(config.rules().topicTargets())
           .forEach((topic, targets) -> found("targets of delay topic " + topic + ": " + targets));
       report.warnings().forEach(this::warning);
-      TopicAdmission.createTimeWarnings(config, check).forEach(this::warning);
+      KafkaAdapters.createTimeWarnings(config, check).forEach(this::warning);
       for (TopicFault fault : report.faults()) {
         if (fault.kind() == TopicFault.Kind.UNSAFE_DELAY_TOPIC) {
           unsafeTopics.add(fault);
@@ -130,7 +130,7 @@ final class InstallationCheck {
     try (ClusterAdmin admin = clients.admin(ServiceAdapters.ADMIN_TIMEOUT)) {
       Installation own = InstallationFactory.create(config, groupId, aws, table, admin);
       TopicCheck.Verdict verdict =
-          TopicAdmission.check(config, own, InstantSource.system()).run(unsafeTopics);
+          InstallationFactory.topicCheck(config, own, InstantSource.system()).run(unsafeTopics);
       problems.addAll(verdict.reasons());
       verdict.problems().forEach(fault -> problems.add(fault.message()));
       unsafeTopics.retainAll(verdict.warnings());

@@ -5,12 +5,14 @@ import io.delayline.adapter.kafka.ClusterPin;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.adapter.kafka.admin.OwnTopics;
+import io.delayline.adapter.kafka.admin.TopicValidator;
 import io.delayline.adapter.kafka.consumer.KafkaMessageSource;
 import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
 import io.delayline.adapter.kafka.consumer.LaneMembers;
 import io.delayline.adapter.kafka.producer.KafkaEventSink;
 import io.delayline.adapter.kafka.producer.KafkaTopicMetadata;
 import io.delayline.adapter.kafka.producer.RecordSender;
+import io.delayline.config.AdvertisedAddress;
 import io.delayline.config.Config;
 import io.delayline.feature.events.EventSink;
 import java.time.Duration;
@@ -104,7 +106,7 @@ public record KafkaAdapters(
   }
 
   /** One warning for each suspicious client setting. */
-  static List<String> warnings(Config config) {
+  public static List<String> warnings(Config config) {
     KafkaSettings settings = settings(config);
     List<String> warnings = new ArrayList<>(ClientSettingsValidator.warnings(settings));
     if (!ConsumerGroupMembers.canAdvertise(settings) && AdvertisedAddress.of(config).isPresent()) {
@@ -114,6 +116,16 @@ public record KafkaAdapters(
               + " remove DELAYLINE_KAFKA_CLIENT_ID and DELAYLINE_CONSUMER_CLIENT_ID.");
     }
     return warnings;
+  }
+
+  /** Where the producers' timestamps were chosen, only cancels and retries suffer from them. */
+  static List<String> createTimeWarnings(Config config, TopicValidator topics) {
+    return config.cancellation().mode() == Config.CancelMode.OFF
+            && config.rules().retries().isEmpty()
+        ? List.of()
+        : config.topics().delayTopics().stream()
+            .flatMap(topic -> topics.createTimeWarning(topic).stream())
+            .toList();
   }
 
   /**

@@ -6,6 +6,7 @@ import io.delayline.adapter.kafka.admin.TopicSetupOptions;
 import io.delayline.adapter.kafka.admin.TopicValidator;
 import io.delayline.cli.ManifestVersion;
 import io.delayline.config.Config;
+import io.delayline.config.SettingsResolver;
 import io.delayline.feature.installation.TopicFault;
 import io.delayline.health.CallFailureLogger;
 import io.delayline.health.CallFailureMonitor;
@@ -115,7 +116,7 @@ public final class RelayCommands implements RelayCli.CommandHandler {
   private static Config resolveForCheck(Config config, Consumer<CheckFinding> findings) {
     try (var aws =
         AwsResources.create(config.newSkewMonitor(), config, new SimpleMeterRegistry())) {
-      SettingsResolver table = SettingsResolver.of(aws.table());
+      SettingsResolver table = InstallationFactory.settingsResolver(aws.table());
       try {
         Config effective = table.resolve(config);
         findings.accept(new CheckFinding(CheckFinding.Kind.FOUND, table.describeChange(effective)));

@@ -6,11 +6,15 @@ import io.delayline.adapter.aws.sqs.SqsQueueSettingsReader;
 import io.delayline.adapter.aws.sqs.SqsTickQueue;
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.ClusterPin;
+import io.delayline.adapter.kafka.admin.TopicValidator;
 import io.delayline.adapter.kafka.producer.KafkaDeadLetterSink;
 import io.delayline.adapter.kafka.producer.KafkaEmitter;
 import io.delayline.config.Config;
+import io.delayline.config.SettingsResolver;
+import io.delayline.feature.installation.Admission;
 import io.delayline.feature.installation.Installation;
 import io.delayline.feature.installation.OffsetGuard;
+import io.delayline.feature.installation.TopicMonitor;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.Host;
@@ -82,13 +86,14 @@ record ServiceAdapters(
     ClusterAdmin admin = kafka.topics().admin().withTimeout(ADMIN_TIMEOUT);
     Optional<Installation> own =
         table.map(stores -> InstallationFactory.create(config, group.get(), aws, stores, admin));
-    Supplier<SettingsResolver> resolver = () -> SettingsResolver.of(table.orElseThrow());
+    Supplier<SettingsResolver> resolver =
+        () -> InstallationFactory.settingsResolver(table.orElseThrow());
+    var admission = new Admission(config.service().refusesSharedResources(), lifecycle, host);
     // The first result is not recorded, because a replica that is refused must leave no trace.
     Optional<OffsetGuard> admitted =
         own.isPresent()
                 && connector.connect("DynamoDB", () -> resolver.get().resolve(config)).isPresent()
-                && TopicAdmission.await(config, own.get(), admin, connector, lifecycle, host)
-            ? InstallationFactory.admit(own.get(), aws.objects(), config, lifecycle, host)
+            ? admit(config, own.get(), admin, aws, connector, admission)
             : Optional.empty();
     Optional<Config> effective =
         admitted.isPresent()
@@ -106,8 +111,7 @@ record ServiceAdapters(
       kafka = kafka.withSource(effective.get(), group.get(), telemetry.server().port());
     }
     Gauge.builder(MeterNames.KAFKA_LAG, kafka.source()::lag).register(registry);
-    OffsetGuard offsets = admitted.orElseThrow();
-    kafka.source().hold(offsets::holds);
+    kafka.source().hold(admitted.orElseThrow()::holds);
     return Optional.of(
         new ServiceAdapters(
             effective.get(),
@@ -117,8 +121,31 @@ record ServiceAdapters(
             ticks.get(),
             table.get(),
             kafka,
-            offsets,
+            admitted.get(),
             clock));
+  }
+
+  private static Optional<OffsetGuard> admit(
+      Config config,
+      Installation own,
+      ClusterAdmin admin,
+      AwsResources aws,
+      StartupConnector connector,
+      Admission admission)
+      throws InterruptedException {
+    Host host = admission.host();
+    var topics = new TopicValidator(admin, KafkaAdapters.settings(config));
+    Optional<TopicMonitor> admitted =
+        connector.connect(
+            "Kafka",
+            () ->
+                admission.admitTopics(
+                    InstallationFactory.topicCheck(config, own, host.wall()),
+                    () -> topics.run(KafkaAdapters.ownTopics(config)).faults(),
+                    () -> KafkaAdapters.createTimeWarnings(config, topics)));
+    return admitted.isPresent()
+        ? admission.admit(own, InstallationFactory.removedTopicCheck(own, aws.objects(), host))
+        : Optional.empty();
   }
 
   private static Optional<String> awaitGroupId(Config config, StartupConnector connector)

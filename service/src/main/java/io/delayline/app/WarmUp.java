@@ -13,6 +13,8 @@ import io.delayline.feature.purge.InMemoryPurgeStore;
 import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.feature.tier.ObjectStore;
+import io.delayline.feature.warmup.WarmUpPacer;
+import io.delayline.feature.warmup.WarmUpQueue;
 import io.delayline.health.CallFailureMonitor;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.delivery.DeadLetterSink;
@@ -81,7 +83,8 @@ final class WarmUp {
         "warm-up",
         () -> {
           try {
-            long delivered = run(config, WarmUpPacer.of(config, lifecycle));
+            long delivered =
+                run(config, WarmUpPacer.of(config.scaling().replicaRate(), lifecycle)::awaitTurn);
             log.info("Warmed up for bursts with {} synthetic records", delivered);
           } catch (IOException | InterruptedException | RuntimeException e) {
             log.warn(

@@ -7,6 +7,7 @@ import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.codec.BundleBase64;
 import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
+import io.delayline.feature.warmup.WarmUpQueue;
 import io.delayline.model.Bundle;
 import io.delayline.relay.queue.DelayQueue.OutgoingBundle;
 import io.delayline.relay.queue.DelayQueue.ReceivedMessage;

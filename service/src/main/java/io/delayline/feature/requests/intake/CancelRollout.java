@@ -1,13 +1,19 @@
 package io.delayline.feature.requests.intake;
 
+import io.delayline.feature.requests.marker.Lane;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.watermark.WatermarkLimit;
 import io.delayline.model.RetryPolicy;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.relay.headers.RecordDecoder;
+import io.delayline.runtime.Host;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -31,33 +37,44 @@ public final class CancelRollout implements RecordDecoder {
   private final RecordDecoder rejecting;
   private final RecordDecoder accepting;
   private final BooleanSupplier membersHonourCancels;
-  private final Runnable closeSeconds;
-  private final Runnable store;
+  private final Table table;
+  private final WatermarkLimit limit;
+  private final Duration window;
+  private final InstantSource wall;
   private final LongSupplier nanos;
+
+  /** The former replicas may have delivered the messages of all earlier epoch seconds. */
+  private final AtomicLong deliveredBefore = new AtomicLong();
+
   private long nextAttemptNanos;
   private volatile boolean isOn;
   private volatile boolean isStored;
 
   /**
-   * Creates a decoder that rejects requests at first.
+   * The calls to the table. Each may throw {@link ServiceUnavailableException}.
    *
-   * @param closeSeconds prepares this replica for requests, even while the table is unavailable
-   * @param store then lets later replicas accept requests from their start. It must be idempotent,
-   *     and may throw {@link ServiceUnavailableException}.
+   * @param isTurnedOn whether another replica has recorded that cancellation is on
+   * @param recordTurnedOn lets later replicas accept requests from their start; idempotent
    */
+  public record Table(MarkerStore markers, BooleanSupplier isTurnedOn, Runnable recordTurnedOn) {}
+
+  /** Creates a decoder that rejects requests at first. */
   public CancelRollout(
       RecordDecoder rejecting,
       RecordDecoder accepting,
       BooleanSupplier membersHonourCancels,
-      Runnable closeSeconds,
-      Runnable store,
-      LongSupplier nanos) {
+      Table table,
+      WatermarkLimit limit,
+      Duration window,
+      Host host) {
     this.rejecting = rejecting;
     this.accepting = accepting;
     this.membersHonourCancels = membersHonourCancels;
-    this.closeSeconds = closeSeconds;
-    this.store = store;
-    this.nanos = nanos;
+    this.table = table;
+    this.limit = limit;
+    this.window = window;
+    this.wall = host.wall();
+    this.nanos = host.nanos();
     this.nextAttemptNanos = nanos.getAsLong();
     log.info(
         "Cancellation is turning on. Requests are rejected until every replica honours cancels.");
@@ -84,7 +101,7 @@ public final class CancelRollout implements RecordDecoder {
     tryToTurnOn();
     try {
       if (isOn && !isStored) {
-        store.run();
+        store();
         isStored = true;
       }
     } catch (ServiceUnavailableException e) { // CallFailureMonitor reports a persistent failure.
@@ -94,10 +111,37 @@ public final class CancelRollout implements RecordDecoder {
 
   private void tryToTurnOn() {
     if (!isOn && membersHonourCancels.getAsBoolean()) {
-      closeSeconds.run();
+      closeSeconds();
       isOn = true;
       log.info("Every replica honours cancels, so requests are now accepted");
     }
+  }
+
+  /**
+   * The former replicas have delivered messages without closing their seconds, and one that is
+   * stopping still delivers those that it holds. Unless another replica has done so, this one
+   * closes these seconds, so that their cancels are too late. That works without the table.
+   */
+  private void closeSeconds() {
+    if (!isKnownToBeOn()) {
+      long heldUntil = wall.instant().plus(window).getEpochSecond();
+      limit.raiseTo(deliveredBefore.accumulateAndGet(heldUntil, Math::max));
+    }
+  }
+
+  private boolean isKnownToBeOn() {
+    try {
+      return table.isTurnedOn().getAsBoolean();
+    } catch (ServiceUnavailableException _) {
+      return false;
+    }
+  }
+
+  private void store() {
+    if (deliveredBefore.get() > 0) {
+      table.markers().raiseWatermark(Lane.ALL, deliveredBefore.get());
+    }
+    table.recordTurnedOn().run();
   }
 
   /** Returns whether the table knows that cancellation is on. */

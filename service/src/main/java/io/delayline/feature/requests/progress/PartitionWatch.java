@@ -35,6 +35,20 @@ final class PartitionWatch {
     BACKLOG
   }
 
+  /** Whether the owner could read the awaited offset at the last reading. */
+  private enum Access {
+    READABLE,
+    BEHIND_TRANSACTION,
+    OFFLINE;
+
+    static Access of(MessageSource.PartitionProgress reading, long offset) {
+      if (reading.end().isEmpty()) {
+        return OFFLINE;
+      }
+      return reading.isBlockedAt(offset) ? BEHIND_TRANSACTION : READABLE;
+    }
+  }
+
   private final long marginSeconds;
   private final Duration stuckAfter;
   private final EndOffsetHistory ends = new EndOffsetHistory();
@@ -43,10 +57,9 @@ final class PartitionWatch {
   private long awaitedOffset = -1;
   private long busyAt;
   private long activeAtNanos;
+  private Access access = Access.READABLE;
   private boolean wasActive;
   private boolean isStuck;
-  private boolean isOffline;
-  private boolean isBlocked;
   private boolean hasChanged;
 
   /** When a transaction last kept the owner from reading on, if it has not done so since. */
@@ -88,8 +101,7 @@ final class PartitionWatch {
     if (wasBehind && hasChanged && !isBusy()) {
       catchingUpAtNanos = OptionalLong.of(nanos);
     }
-    isOffline = reading.end().isEmpty();
-    isBlocked = reading.isBlockedAt(awaitedOffset);
+    access = Access.of(reading, awaitedOffset);
     if (isBehindTransaction()) {
       transactionAtNanos = OptionalLong.of(nanos);
       if (closableBefore <= soon) {
@@ -129,7 +141,7 @@ final class PartitionWatch {
     }
     if (stalledFor < stuckAfter.minus(RESTART_TIME).minus(STALLED_AFTER).toNanos()) {
       aloneSinceNanos = OptionalLong.empty();
-    } else if (isBlocked || hasGroupCommitted) {
+    } else if (access != Access.READABLE || hasGroupCommitted) {
       aloneSinceNanos = OptionalLong.of(aloneSinceNanos.orElse(nanos));
     }
     isStuck |=
@@ -164,11 +176,11 @@ final class PartitionWatch {
   }
 
   boolean isOffline() {
-    return isOffline;
+    return access == Access.OFFLINE;
   }
 
   boolean isBehindTransaction() {
-    return isBlocked && !isOffline;
+    return access == Access.BEHIND_TRANSACTION;
   }
 
   /** Returns whether the owner waits for a long transaction, or is reading one that has ended. */
@@ -192,8 +204,8 @@ final class PartitionWatch {
   }
 
   Cause cause(long nanos) {
-    if (isBlocked) {
-      return isOffline ? Cause.OFFLINE : Cause.TRANSACTION;
+    if (access != Access.READABLE) {
+      return isOffline() ? Cause.OFFLINE : Cause.TRANSACTION;
     } else if (isStalled(nanos)) {
       return transactionAtNanos.isPresent() ? Cause.TRANSACTION : Cause.NO_COMMITS;
     }

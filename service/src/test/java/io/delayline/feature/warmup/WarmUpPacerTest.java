@@ -1,4 +1,4 @@
-package io.delayline.app;
+package io.delayline.feature.warmup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,18 +1,17 @@
-package io.delayline.app;
+package io.delayline.feature.warmup;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
-import io.delayline.config.Config;
 import io.delayline.runtime.ReplicaLifecycle;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Lets the {@link WarmUp} run only while the whole process stays within a share of a CPU. Real work
- * and the compiler count towards that share, so the warm-up yields to them, and does not trigger
+ * Lets the warm-up run only while the whole process stays within a share of a CPU. Real work and
+ * the compiler count towards that share, so the warm-up yields to them, and does not trigger
  * scaling on CPU.
  */
-final class WarmUpPacer implements WarmUp.Pacer {
+public final class WarmUpPacer {
   /** For a replica of one vCPU or more. Terraform adds tasks at 60 %. */
   private static final double MAX_CPU_SHARE = 0.5;
 
@@ -47,23 +46,20 @@ final class WarmUpPacer implements WarmUp.Pacer {
     this.resumeAt = nanos.getAsLong();
   }
 
-  static WarmUpPacer of(Config config, ReplicaLifecycle lifecycle) {
+  public static WarmUpPacer of(int replicaRate, ReplicaLifecycle lifecycle) {
     var system =
         ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class);
     return new WarmUpPacer(
-        config.scaling().replicaRate(),
-        system::getProcessCpuTime,
-        System::nanoTime,
-        lifecycle::awaitStop);
+        replicaRate, system::getProcessCpuTime, System::nanoTime, lifecycle::awaitStop);
   }
 
   /** Without it, code is compiled within its first milliseconds, and a warm-up gains nothing. */
-  static boolean hasOptimizingCompiler() {
+  public static boolean hasOptimizingCompiler() {
     var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     return jvm != null && jvm.getVMOption("TieredStopAtLevel").getValue().equals("4");
   }
 
-  @Override
+  /** Blocks until the warm-up may go on, and returns false if a stop was requested. */
   public boolean awaitTurn() throws InterruptedException {
     while (!stop.await(INTERVAL)) {
       long cpu = cpuNanos.getAsLong();

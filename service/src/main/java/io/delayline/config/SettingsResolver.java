@@ -1,9 +1,6 @@
-package io.delayline.app;
+package io.delayline.config;
 
-import io.delayline.adapter.aws.dynamodb.DynamoStores;
-import io.delayline.config.Config;
 import io.delayline.config.Config.CancelMode;
-import io.delayline.config.RecordedSettings;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.journal.JournalStore;
 import io.delayline.feature.journal.SettingsRecorder;
@@ -29,10 +26,6 @@ import java.util.Map;
  */
 public record SettingsResolver(
     JournalStore journal, CheckpointStore checkpoints, MarkerStore markers) {
-  static SettingsResolver of(DynamoStores table) {
-    return new SettingsResolver(table.journal(), table.checkpoints(), table.markerStore());
-  }
-
   /**
    * Returns the effective settings, and changes nothing.
    *
@@ -68,7 +61,7 @@ public record SettingsResolver(
    * Describes the effective settings for {@code delayline check}, whose shell may lack a variable
    * that the replicas have.
    */
-  String describeChange(Config effective) {
+  public String describeChange(Config effective) {
     String next = describe(RecordedSettings.parseCancellation(effective.recordedValues()));
     return parse(entries()).reversed().stream()
         .findFirst()
@@ -81,7 +74,7 @@ public record SettingsResolver(
   }
 
   /** Describes the effective settings. */
-  static String describe(Config effective) {
+  public static String describe(Config effective) {
     String mode =
         switch (modeOf(effective)) {
           case OFF -> "off";
@@ -94,7 +87,7 @@ public record SettingsResolver(
   }
 
   /** Returns whether replicas have accepted requests since the last one that ignored cancels. */
-  boolean isTurnedOn() {
+  public boolean isTurnedOn() {
     return isTurnedOn(parse(entries()));
   }
 

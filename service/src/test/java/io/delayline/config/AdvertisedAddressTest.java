@@ -1,7 +1,9 @@
-package io.delayline.app;
+package io.delayline.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.app.KafkaAdapters;
+import io.delayline.app.ReplicaFixture;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,8 @@
-package io.delayline.app;
+package io.delayline.feature.warmup;
 
 import io.delayline.codec.BatchSplitter;
 import io.delayline.codec.BundleBase64;
+import io.delayline.codec.BundleCodec;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
@@ -29,29 +30,30 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * The delay queue of the {@link WarmUp}, which holds synthetic records in memory. They vary as real
- * ones do, because compiled code is discarded when it meets a case that it has not seen.
+ * The delay queue of the warm-up, which holds synthetic records in memory. They vary as real ones
+ * do, because compiled code is discarded when it meets a case that it has not seen.
  */
-final class WarmUpQueue implements DelayQueue {
+public final class WarmUpQueue implements DelayQueue {
   private static final int RECORDS_PER_BUNDLE = 50;
   private static final int MAX_VALUE_BYTES = 1_200;
 
   private final BlockingQueue<ReceivedMessage> visible = new LinkedBlockingQueue<>();
   private final BlockingQueue<ReceivedMessage> returned = new LinkedBlockingQueue<>();
   private final Map<String, ReceivedMessage> undeleted = new ConcurrentHashMap<>();
+  private final BundleCodec codec = new BundleCodec();
   private final AtomicInteger ids = new AtomicInteger();
   private final Random random = new Random(0);
   private long offset;
 
   /** Adds records for one target. Only one thread may call this. */
-  void add(int records, String topic, Instant due) {
+  public void add(int records, String topic, Instant due) {
     for (int added = 0; added < records; added += RECORDS_PER_BUNDLE) {
       boolean compressible = random.nextBoolean();
       List<DelayedMessage> messages =
           Stream.generate(() -> message(topic, due, compressible))
               .limit(RECORDS_PER_BUNDLE)
               .toList();
-      Bundle bundle = Bundle.of(List.of(StorageFactory.CODEC.encode(messages).bytes()));
+      Bundle bundle = Bundle.of(List.of(codec.encode(messages).bytes()));
       visible.add(store(bundle, due));
     }
   }
@@ -64,7 +66,7 @@ final class WarmUpQueue implements DelayQueue {
   }
 
   /** Makes the bundles visible that the drain has released or requeued after a failed send. */
-  void retryReturned() {
+  public void retryReturned() {
     returned.drainTo(visible);
   }
 
@@ -96,7 +98,7 @@ final class WarmUpQueue implements DelayQueue {
   }
 
   /** Whether every record has been delivered. */
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return undeleted.isEmpty();
   }
 

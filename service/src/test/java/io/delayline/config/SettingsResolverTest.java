@@ -1,4 +1,4 @@
-package io.delayline.app;
+package io.delayline.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.delayline.CapturedLog;
 import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.adapter.aws.dynamodb.TestTable;
-import io.delayline.config.Config;
+import io.delayline.app.ReplicaFixture;
 import io.delayline.feature.journal.JournalEntry.Settings;
 import io.delayline.feature.journal.JournalRecoveryLog;
 import io.delayline.feature.requests.marker.Lane;

@@ -1,6 +1,5 @@
-package io.delayline.app;
+package io.delayline.config;
 
-import io.delayline.config.Config;
 import java.io.UncheckedIOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -15,10 +14,10 @@ import java.util.stream.Stream;
  * Chooses the address at which commands reach this replica. Only Fargate has a default: elsewhere,
  * a container's own address may be unreachable while the address that the broker sees works.
  */
-final class AdvertisedAddress {
+public final class AdvertisedAddress {
   private AdvertisedAddress() {}
 
-  static Optional<InetAddress> of(Config config) {
+  public static Optional<InetAddress> of(Config config) {
     return config
         .service()
         .httpAdvertisedAddress()
