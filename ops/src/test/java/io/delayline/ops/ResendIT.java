@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.client.DelayedHeaders;
 import io.delayline.client.DelayedRecordFactory;
 import io.delayline.client.Schedule;
+import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.drill.Site;
+import io.delayline.model.ApplicationId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.action.change.CancelAndRescheduleService;
 import io.delayline.ops.action.change.ChangeOutcome;
@@ -19,7 +21,6 @@ import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.deadletter.DeadLetterFilter;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.ops.fact.deadletter.DeadLetters;
-import io.delayline.ops.query.find.IndexedMessageLookup;
 import io.delayline.testkit.PromotedSite;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -184,13 +185,13 @@ class ResendIT {
 
   /** Waits until exactly the messages that are due in these numbers of days are pending. */
   private static void awaitPending(String target, String id, Long... days) {
-    var index = new IndexedMessageLookup(client);
+    var key = new IndexKey(target, new ApplicationId(id));
     Awaitility.await()
         .atMost(TIMEOUT)
         .untilAsserted(() ->
-            assertThat(index.latest(target, id, 10))
-                .filteredOn(message ->
-                    !index.client().arrivals().isCancelled(message) && daysAhead(message) > 0)
+            assertThat(client.ids(Duration.ZERO).latest(key))
+                .filteredOn(
+                    message -> !client.arrivals().isCancelled(message) && daysAhead(message) > 0)
                 .map(ResendIT::daysAhead)
                 .containsExactlyInAnyOrder(days));
   }

@@ -5,10 +5,11 @@ import io.delayline.ops.base.Deadline;
 import io.delayline.ops.base.TimeArguments;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.cli.text.FindText;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.query.find.FindOptions;
 import io.delayline.ops.query.find.FindResult;
 import io.delayline.ops.query.find.MessageFinder;
+import io.delayline.ops.wiring.FindWiring;
+import io.delayline.ops.wiring.InstallationPorts;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -96,8 +97,8 @@ public final class FindCommand implements Callable<Integer> {
             since == null ? null : TimeArguments.past(since, now),
             Deadline.UNLIMITED);
     try (var _ = ProgressReporter.start("Searching");
-        DeploymentClient client = connection.createClient()) {
-      FindResult result = MessageFinder.run(client, options, this::find);
+        InstallationPorts ports = connection.open()) {
+      FindResult result = find(FindWiring.finder(ports, options));
       output.print(result, FindText.lines(result, id != null && due == null, showPayload));
       return result.found() ? 0 : 1;
     }

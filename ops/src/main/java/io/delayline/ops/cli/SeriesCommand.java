@@ -12,7 +12,6 @@ import io.delayline.ops.fact.series.SeriesPage;
 import io.delayline.ops.fact.series.SeriesQuery;
 import io.delayline.ops.fact.series.SeriesView;
 import io.delayline.ops.fact.series.StoredSeries;
-import io.delayline.ops.query.find.IndexedMessageLookup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,7 +60,7 @@ public final class SeriesCommand {
     String id = "";
 
     Optional<StoredSeries> latest(DeploymentClient client) {
-      return new IndexedMessageLookup(client).latestSeries(topic, id);
+      return client.ids(Duration.ZERO).latestSeries(topic, id);
     }
   }
 

@@ -2,7 +2,7 @@ package io.delayline.ops.cli;
 
 import io.delayline.ops.base.terminal.TerminalText;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.query.find.MessageFinder;
+import io.delayline.ops.fact.id.TypingMistakes;
 import org.jspecify.annotations.Nullable;
 
 /** Names a mistyped target topic, for which a command would otherwise just find nothing. */
@@ -14,7 +14,7 @@ final class TopicWarning {
    */
   static void printIfMistyped(DeploymentClient client, @Nullable String topic) {
     if (topic != null) {
-      MessageFinder.likelyMistakes(client, topic, "")
+      TypingMistakes.in(client.ports().cluster(), topic, "")
           .forEach(mistake -> System.err.println("warning  " + TerminalText.line(mistake)));
     }
   }

@@ -19,9 +19,12 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.base.Lazy;
+import io.delayline.ops.fact.id.IdRecords;
+import io.delayline.ops.fact.id.IdStateReader;
 import io.delayline.ops.fact.settings.CommandSettings;
 import io.delayline.ops.fact.settings.ReplicaRules;
 import io.delayline.ops.fact.settings.SettingsHistory;
+import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.ops.fact.stored.BundleReader;
 import io.delayline.ops.fact.stored.PromotionProgress;
 import io.delayline.ops.fact.stored.SliceLocator;
@@ -46,6 +49,7 @@ import io.delayline.runtime.ConfigurationException;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -72,6 +76,7 @@ public final class DeploymentClient implements AutoCloseable {
   private final Map<String, String> settings;
   private final Config config;
   private final Lazy<InstallationPorts> installation;
+  private final Lazy<SettingsTimeline> timeline = new Lazy<>(this::readTimeline);
   private final RecordDecoder decoder;
   private final ClockSkewMonitor clock;
   private final MeterRegistry metrics = new SimpleMeterRegistry();
@@ -323,6 +328,16 @@ public final class DeploymentClient implements AutoCloseable {
     return decoded instanceof DecodedRecord.Rejected
         ? history.get().decode(record).orElse(decoded)
         : decoded;
+  }
+
+  /** Returns a reader for one page or one poll. */
+  public IdStateReader ids(Duration scanTime) {
+    var records = new IdRecords(ports().cluster(), timeline.get());
+    return new IdStateReader(asTable(), arrivals(), records, InstantSource.system(), scanTime);
+  }
+
+  private SettingsTimeline readTimeline() {
+    return SettingsTimeline.read(asTable(), ports().own(), config.topics().delayTopics());
   }
 
   public SettingsHistory settingsHistory() {

@@ -13,6 +13,7 @@ import io.delayline.ops.fact.settings.ReplicaRules;
 import io.delayline.ops.query.find.FindOptions;
 import io.delayline.ops.query.find.FindResult;
 import io.delayline.ops.query.find.MessageFinder;
+import io.delayline.ops.wiring.FindWiring;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +30,8 @@ record MessageApi(DeploymentClient client, boolean showPayloads, ConsoleAuditLog
   record SentMessage(RecordOrigin origin, String id) {}
 
   FindResult find(ApiRequest request) {
-    return MessageFinder.run(client, FindOptions.interactive(showPayloads), searchOf(request));
+    return searchOf(request)
+        .apply(FindWiring.finder(client.ports(), FindOptions.interactive(showPayloads)));
   }
 
   private Function<MessageFinder, FindResult> searchOf(ApiRequest request) {

@@ -6,8 +6,8 @@ import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.series.SeriesPage;
 import io.delayline.ops.fact.series.SeriesQuery;
 import io.delayline.ops.fact.series.SeriesView;
-import io.delayline.ops.query.find.IndexedMessageLookup;
 import io.javalin.http.NotFoundResponse;
+import java.time.Duration;
 import java.util.Set;
 
 /** The operations of the Series view. */
@@ -27,7 +27,8 @@ record SeriesApi(DeploymentClient client, ConsoleAuditLog changes) {
   SeriesView show(ApiRequest request) {
     String topic = request.required("topic");
     String id = request.required("id");
-    return new IndexedMessageLookup(client)
+    return client
+        .ids(Duration.ZERO)
         .latestSeries(topic, id)
         .map(series -> SeriesQuery.of(client).view(series, OCCURRENCES))
         .orElseThrow(() -> notFound(request));

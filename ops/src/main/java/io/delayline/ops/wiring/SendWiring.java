@@ -3,6 +3,7 @@ package io.delayline.ops.wiring;
 import io.delayline.ops.action.send.SendInput;
 import io.delayline.ops.action.send.SendOperation;
 import io.delayline.ops.action.send.TableIdLookup;
+import io.delayline.ops.fact.id.IdRecords;
 import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.ops.source.table.Table;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public final class SendWiring {
             delayTopic,
             settings,
             ports.intakeWait(),
-            new TableIdLookup(settings, table, ports.wall()),
+            new TableIdLookup(new IdRecords(ports.cluster(), settings), table, ports.wall()),
             ports.wall());
     return new SendOperation(destination, input, warnings, progress);
   }

@@ -4,36 +4,27 @@ import io.delayline.config.Config;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesStore;
-import io.delayline.feature.tier.SliceSchedule;
 import io.delayline.model.DelayedMessage;
 import io.delayline.ops.base.Deadline;
-import io.delayline.ops.fact.series.SeriesQuery;
-import io.delayline.ops.fact.stored.BundleReader;
-import io.delayline.ops.fact.stored.SliceLocator;
-import io.delayline.ops.fact.stored.StoredMessages;
+import io.delayline.ops.fact.id.IdSelector;
+import io.delayline.ops.fact.id.IdState;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.query.find.FindOptions;
 import io.delayline.ops.query.find.FindResult;
-import io.delayline.ops.query.find.FindSources;
-import io.delayline.ops.query.find.IdSelector;
-import io.delayline.ops.query.find.IdState;
-import io.delayline.ops.query.find.IdStateReader;
 import io.delayline.ops.query.find.MessageFinder;
 import io.delayline.ops.query.find.MessageState;
-import io.delayline.ops.source.table.InMemoryTable;
-import io.delayline.relay.headers.RecordDecoder;
+import io.delayline.ops.wiring.FindWiring;
+import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.relay.park.ParkedStore.StoredRow;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.SeriesWorkload;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -70,7 +61,7 @@ final class ArrivalOracle {
 
   private final SimEnvironment env;
   private final Config config;
-  private final RecordDecoder decoder;
+  private final InstallationPorts ports;
   private final Map<IndexedMessage, Answers> answers = new LinkedHashMap<>();
   private final Set<Object> seenBundles = new HashSet<>();
   private final List<String> violations = new ArrayList<>();
@@ -83,7 +74,7 @@ final class ArrivalOracle {
   ArrivalOracle(SimEnvironment env, Config config) {
     this.env = env;
     this.config = config;
-    this.decoder = config.recordDecoder();
+    this.ports = env.cluster().ports();
   }
 
   /** Asks about a message when it is first seen, and from shortly before its due time on. */
@@ -95,7 +86,7 @@ final class ArrivalOracle {
         .forEach(
             message -> answers.putIfAbsent(Withdrawals.identify(message), new Answers(message)));
     searched.clear();
-    Withdrawals arrivals = arrivals();
+    Withdrawals arrivals = Withdrawals.forFew(ports.table(), ports.wall());
     Instant now = env.scheduler().instant();
     Instant soon = now.plusSeconds(INTERVAL);
     answers.values().stream()
@@ -185,14 +176,9 @@ final class ArrivalOracle {
   }
 
   private IdState idState(Withdrawals arrivals, DelayedMessage message) {
-    return new IdStateReader(
-            SeriesQuery.of(env.table().idIndex(), arrivals, env.scheduler()::instant),
-            arrivals,
-            config.cancellation().idIndex(),
-            (_, _, _) -> Optional.empty())
+    return FindWiring.ids(ports, ports.readSettings(), arrivals, Deadline.UNLIMITED)
         .read(
-            IdSelector.meaningsOf(message.target().topic(), message.id().delayId(), message.due()),
-            _ -> List.of());
+            IdSelector.meaningsOf(message.target().topic(), message.id().delayId(), message.due()));
   }
 
   private boolean isIndexed(DelayedMessage message) {
@@ -208,30 +194,7 @@ final class ArrivalOracle {
   }
 
   private MessageFinder finder() {
-    InstantSource wall = env.scheduler()::instant;
-    var rows =
-        new StoredMessages(env.table().rows(), new BundleReader(env.catalog()::intactObjects));
-    return new MessageFinder(
-        new FindSources(
-            config,
-            env.table().stores(),
-            rows,
-            config
-                .tier()
-                .bucket()
-                .map(_ ->
-                    new SliceLocator(rows, new SliceSchedule(config.shortDelay().limits(), wall))),
-            env.table().checkpoints(),
-            arrivals(),
-            record -> decoder.decode(record, record.timestamp()),
-            new SimFindKafka(env),
-            wall),
-        new FindOptions(false, false, false, null, Deadline.UNLIMITED));
-  }
-
-  private Withdrawals arrivals() {
-    return Withdrawals.forFew(
-        InMemoryTable.of(env.table(), env.catalog().intactObjects()), env.scheduler()::instant);
+    return FindWiring.finder(ports, new FindOptions(false, false, false, null, Deadline.UNLIMITED));
   }
 
   /** Checks what {@code find} says of a message once it has been delivered or rejected. */

@@ -1,8 +1,8 @@
 package io.delayline.ops.action.change;
 
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.id.TypingMistakes;
 import io.delayline.ops.fact.settings.ReplicaRules;
-import io.delayline.ops.query.find.MessageFinder;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,7 +79,7 @@ public record CancelAndRescheduleService(
 
   private ChangeResult explained(String topic, String id, ChangeResult result) {
     return result.isUnknown()
-        ? result.withCauses(MessageFinder.likelyMistakes(client, topic, id))
+        ? result.withCauses(TypingMistakes.in(client.ports().cluster(), topic, id))
         : result;
   }
 

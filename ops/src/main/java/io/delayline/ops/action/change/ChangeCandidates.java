@@ -8,17 +8,12 @@ import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.id.IdSelector;
+import io.delayline.ops.fact.id.IdState;
+import io.delayline.ops.fact.id.IdStateReader;
+import io.delayline.ops.fact.id.IdVerdict;
 import io.delayline.ops.fact.series.StoredSeries;
 import io.delayline.ops.fact.settings.DelayTopicSelector;
-import io.delayline.ops.query.find.FindOptions;
-import io.delayline.ops.query.find.FindSources;
-import io.delayline.ops.query.find.IdSelector;
-import io.delayline.ops.query.find.IdState;
-import io.delayline.ops.query.find.IdStateReader;
-import io.delayline.ops.query.find.IdSummary;
-import io.delayline.ops.query.find.IndexedMessageLookup;
-import io.delayline.ops.query.find.MessageContentReader;
-import io.delayline.ops.query.find.UnindexedIdScans;
 import io.delayline.ops.source.Cluster;
 import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
@@ -40,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 record ChangeCandidates(
     DeploymentClient client,
     IdSelector selector,
-    IdSummary summary,
+    IdVerdict summary,
     List<IndexedMessage> active,
     List<IndexedMessage> cancelled,
     Optional<StoredSeries> series) {
@@ -66,10 +61,10 @@ record ChangeCandidates(
               : "Cancellation is off. Set DELAYLINE_CANCEL=on for the replicas, and wait until that"
                   + " deployment is complete.");
     }
-    IdState state = read(client, IdSelector.meaningsOf(topic, id, due));
+    IdState state = client.ids(SCAN_TIME).readForRequest(IdSelector.meaningsOf(topic, id, due));
     IdSelector selector = state.selector();
     if (selector.due() == null) {
-      new IndexedMessageLookup(client).requireIndexed(topic);
+      client.ids(Duration.ZERO).requireIndexed(topic);
     }
     List<IndexedMessage> active = state.active();
     if (selector.due() != null && active.stream().map(IndexedMessage::due).distinct().count() > 1) {
@@ -77,41 +72,14 @@ record ChangeCandidates(
           "Several messages with this id are due in that second. Give the due time to the"
               + " millisecond.");
     }
-    IdSummary summary = state.summary(Instant.now());
+    IdVerdict summary = state.verdict(Instant.now());
     return new ChangeCandidates(
         client,
         selector,
         summary,
         active,
         state.cancelled(),
-        state.series().filter(_ -> summary instanceof IdSummary.SeriesRunning));
-  }
-
-  private static IdState read(DeploymentClient client, List<IdSelector> meanings) {
-    IdStateReader reader = IdStateReader.of(client, SCAN_TIME);
-    // Outside the id index, a retry's id finds the same messages as the literal one.
-    List<IdSelector> withDue =
-        meanings.stream().filter(each -> each.due() != null && each.retry().isEmpty()).toList();
-    if (withDue.isEmpty()) {
-      return reader.read(meanings, _ -> List.of());
-    }
-    var scans =
-        new UnindexedIdScans(
-            FindSources.of(client),
-            meanings,
-            new FindOptions(false, false, false, null, SCAN_TIME));
-    IdState state =
-        reader.read(
-            meanings,
-            each ->
-                withDue.contains(each)
-                    ? new MessageContentReader(client)
-                        .identify(each.topic(), each.messageId().orElseThrow()).stream().toList()
-                    : scans.messages(each));
-    // Without the id index, a request must name a due time.
-    return state.isKnown() || reader.indexedTargets().matches(state.selector().topic())
-        ? state
-        : reader.read(withDue, _ -> List.of());
+        state.series().filter(_ -> summary instanceof IdVerdict.SeriesRunning));
   }
 
   String topic() {
@@ -133,7 +101,7 @@ record ChangeCandidates(
   }
 
   boolean latestIsCancelled() {
-    return summary instanceof IdSummary.Cancelled || summary instanceof IdSummary.SeriesEnded;
+    return summary instanceof IdVerdict.Cancelled || summary instanceof IdVerdict.SeriesEnded;
   }
 
   /** Returns the candidates of a request by due time for this message and its copies. */
@@ -231,17 +199,17 @@ record ChangeCandidates(
   /** The result if no message can be changed. */
   ChangeResult nothingPending(@Nullable RecordOrigin request) {
     return switch (summary) {
-      case IdSummary.Cancelled(var message) ->
+      case IdVerdict.Cancelled(var message) ->
           ChangeResult.cancelledEarlier(request, message.delayId(), message.due());
-      case IdSummary.CancelledOrMoved(var message, var warning) ->
+      case IdVerdict.CancelledOrMoved(var message, var warning) ->
           ChangeResult.cancelledEarlier(request, message.delayId(), message.due())
               .withNote(warning);
-      case IdSummary.Moved(var from, var to) ->
-          ChangeResult.movedEarlier(request, from, to, Instant.now());
-      case IdSummary.SeriesEnded(var lastDue) -> ChangeResult.endedEarlier(request, lastDue);
-      case IdSummary.Pending(var message) -> tooLate(message);
-      case IdSummary.PastDue(var message) -> tooLate(message);
-      case IdSummary.Unknown _, IdSummary.SeriesRunning _ ->
+      case IdVerdict.Moved(var from, var to) ->
+          ChangeResult.movedEarlier(request, from, to.id(), Instant.now());
+      case IdVerdict.SeriesEnded(var lastDue) -> ChangeResult.endedEarlier(request, lastDue);
+      case IdVerdict.Pending(var message) -> tooLate(message);
+      case IdVerdict.PastDue(var message) -> tooLate(message);
+      case IdVerdict.Unknown _, IdVerdict.SeriesRunning _ ->
           withGeneratedIdNote(
               ChangeResult.of(
                   ChangeOutcome.NOT_FOUND,
@@ -262,7 +230,7 @@ record ChangeCandidates(
 
   ChangeResult withGeneratedIdNote(ChangeResult result) {
     return result.outcome() == ChangeOutcome.NOT_FOUND
-            && summary instanceof IdSummary.Unknown
+            && summary instanceof IdVerdict.Unknown
             && selector.generatedFrom(client.config().topics().delayTopics()).isPresent()
         ? result.withNote(
             "A message without a delay-id is listed by its position. It cannot be cancelled or"

@@ -2,6 +2,7 @@ package io.delayline.ops.action.change;
 
 import io.delayline.feature.requests.decide.CancelRequest;
 import io.delayline.feature.requests.index.DueTimeReader;
+import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.series.DueTimeMatch;
@@ -10,11 +11,11 @@ import io.delayline.model.MessageId;
 import io.delayline.ops.action.change.ChangeResult.AffectedMessage;
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.id.IdVerdict;
 import io.delayline.ops.fact.series.SeriesQuery;
-import io.delayline.ops.query.find.IdSummary;
-import io.delayline.ops.query.find.IndexedMessageLookup;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -50,8 +51,9 @@ record ChangeResultReader(ChangeCandidates before, Optional<IndexedMessage> copi
     }
     DeploymentClient client = before.client();
     List<IndexedMessage> indexed =
-        new IndexedMessageLookup(client)
-            .latest(before.topic(), before.id(), ChangeCandidates.MAX_REPORTED);
+        client
+            .ids(Duration.ZERO)
+            .latest(new IndexKey(before.topic(), new ApplicationId(before.id())));
     // A series is stopped in its index entry and not by a marker.
     List<IndexedMessage> messages = indexed.stream().filter(message -> !message.series()).toList();
     Optional<ChangeResult> result = ofMessages(messages, request, upTo, movedTo);
@@ -80,7 +82,7 @@ record ChangeResultReader(ChangeCandidates before, Optional<IndexedMessage> copi
   Optional<DueTimeMatch> match(
       CancelKey subject, RecordPosition request, @Nullable Instant movedTo) {
     DeploymentClient client = before.client();
-    if (!new IndexedMessageLookup(client).isIndexed(subject.topic())) {
+    if (!client.ids(Duration.ZERO).isIndexed(subject.topic())) {
       return Optional.empty();
     }
     Optional<MessageId> replacement =
@@ -105,7 +107,7 @@ record ChangeResultReader(ChangeCandidates before, Optional<IndexedMessage> copi
       RecordPosition request, Predicate<ApplicationId> mayHaveNewMessages) {
     boolean areAllKnown =
         before.byId()
-            && before.summary() instanceof IdSummary.Pending
+            && before.summary() instanceof IdVerdict.Pending
             && before.active().size() + before.cancelled().size() < ChangeCandidates.MAX_REPORTED
             && !mayHaveNewMessages.test(before.selector().application());
     return areAllKnown

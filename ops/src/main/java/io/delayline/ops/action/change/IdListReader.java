@@ -7,7 +7,7 @@ import io.delayline.model.PrintableText;
 import io.delayline.ops.base.BadInputException;
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.base.LineReader;
-import io.delayline.ops.query.find.IdSelector;
+import io.delayline.ops.fact.id.IdSelector;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -5,11 +5,9 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.action.change.ChangeRequestSender.WrittenRequest;
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.base.Deadline;
-import io.delayline.ops.query.find.IdSelector;
-import io.delayline.ops.query.find.IdStateReader;
-import io.delayline.ops.query.find.IdSummary;
-import io.delayline.ops.query.find.IndexedMessageLookup;
-import io.delayline.ops.query.find.MessageFinder;
+import io.delayline.ops.fact.id.IdSelector;
+import io.delayline.ops.fact.id.IdVerdict;
+import io.delayline.ops.fact.id.TypingMistakes;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +28,7 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
   ListCancelResult cancel(InputStream input, boolean dryRun) {
-    if (!new IndexedMessageLookup(sender.client()).isIndexed(topic)) {
+    if (!sender.client().ids(Duration.ZERO).isIndexed(topic)) {
       throw new IllegalArgumentException(
           "A list needs the id index, which is off for the target %s. Cancel each message with --id and --due, or use 'delayline purge'."
               .formatted(PrintableText.quoted(topic)));
@@ -69,14 +67,16 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
     }
     List<String> warnings = new ArrayList<>(list.warnings());
     if (results.stream().allMatch(each -> each.result().isUnknown())) {
-      warnings.addAll(MessageFinder.likelyMistakes(sender.client(), topic, ""));
+      warnings.addAll(TypingMistakes.in(sender.client().ports().cluster(), topic, ""));
     }
     return new ListCancelResult(topic, dryRun, list.duplicates(), warnings, results);
   }
 
   private boolean isKnown(String id) {
-    return IdStateReader.of(sender.client(), Duration.ZERO)
-        .read(IdSelector.meaningsOf(topic, id, null), _ -> List.of())
+    return sender
+        .client()
+        .ids(Duration.ZERO)
+        .read(IdSelector.meaningsOf(topic, id, null))
         .isKnown();
   }
 
@@ -116,7 +116,7 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
     if (found.series().isPresent()) {
       return ChangeResult.of(ChangeOutcome.STOPPED, null, "The series would be stopped.");
     }
-    if (!(found.summary() instanceof IdSummary.Pending)) {
+    if (!(found.summary() instanceof IdVerdict.Pending)) {
       return found.nothingPending(null);
     }
     Instant now = Instant.now();

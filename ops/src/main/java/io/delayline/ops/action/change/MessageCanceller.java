@@ -9,7 +9,7 @@ import io.delayline.model.ApplicationId;
 import io.delayline.model.MessageId;
 import io.delayline.ops.action.OperatorRecords;
 import io.delayline.ops.action.change.ChangeResult.AffectedMessage;
-import io.delayline.ops.query.find.IdSummary;
+import io.delayline.ops.fact.id.IdVerdict;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.Comparator;
@@ -57,8 +57,8 @@ record MessageCanceller(ChangeRequestSender sender) {
           List.of(request(records.cancel(topic, null, found.id()), found, mayHaveNewMessages)),
           results -> found.withGeneratedIdNote(results.getFirst()));
     }
-    if (found.summary() instanceof IdSummary.Pending
-        || found.summary() instanceof IdSummary.PastDue) {
+    if (found.summary() instanceof IdVerdict.Pending
+        || found.summary() instanceof IdVerdict.PastDue) {
       return cancelByDueTimes(found, records);
     }
     MessageId unseen = found.selector().messageId().orElse(null);
@@ -72,7 +72,7 @@ record MessageCanceller(ChangeRequestSender sender) {
             Instant.now(),
             request ->
                 Optional.of(
-                    found.summary() instanceof IdSummary.Moved
+                    found.summary() instanceof IdVerdict.Moved
                         ? found.nothingPending(request.origin())
                         : ofUnseen(found, new CancelKey(topic, unseen), request)));
     return new CancelPlan(List.of(cancel), List::getFirst);

@@ -14,7 +14,7 @@ import io.delayline.model.HeaderProperty;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.action.OperatorRecords;
-import io.delayline.ops.query.find.MessageContentReader;
+import io.delayline.ops.fact.id.MessageContentReader;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.UpToParameter;
 import io.delayline.runtime.ConfigurationException;
@@ -86,7 +86,7 @@ record MessageRescheduler(ChangeRequestSender sender) {
       return ChangeResult.of(
           ChangeOutcome.TOO_LATE, null, ChangeResult.LATE_TIMESTAMP + " Nothing was changed.");
     }
-    var contents = new MessageContentReader(sender.client());
+    var contents = new MessageContentReader(sender.client().ids(Duration.ZERO));
     Optional<DelayedMessage> original = contents.read(pending);
     if (original.isEmpty()) {
       return NO_CONTENT;

@@ -6,7 +6,6 @@ import io.delayline.feature.requests.series.SeriesStopper;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.ops.fact.series.SeriesQuery;
 import io.delayline.ops.fact.series.StoredSeries;
-import io.delayline.ops.query.find.IndexedMessageLookup;
 import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,15 +19,14 @@ import java.util.Optional;
 record SeriesCanceller(ChangeRequestSender sender) {
 
   ChangeResult stop(String topic, String id) {
-    StoredSeries series =
-        new IndexedMessageLookup(sender.client()).latestSeries(topic, id).orElse(null);
+    StoredSeries series = sender.client().ids(Duration.ZERO).latestSeries(topic, id).orElse(null);
     if (series == null) {
       return ChangeResult.of(ChangeOutcome.NOT_FOUND, null, SeriesQuery.NOT_FOUND);
     }
     if (!series.isStoppable(Instant.now())) {
       return ChangeResult.endedEarlier(null, series.lastDue());
     }
-    if (new IndexedMessageLookup(sender.client()).isIndexed(topic)
+    if (sender.client().ids(Duration.ZERO).isIndexed(topic)
         && sender.client().config().cancellation().mode().acceptsCancels()) {
       ChangeResult result =
           new MessageCanceller(sender)

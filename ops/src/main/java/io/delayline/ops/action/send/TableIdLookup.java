@@ -6,14 +6,15 @@ import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.ops.base.ConcurrentReads;
-import io.delayline.ops.fact.series.SeriesQuery;
+import io.delayline.ops.fact.id.IdRecords;
+import io.delayline.ops.fact.id.IdSelector;
+import io.delayline.ops.fact.id.IdState;
+import io.delayline.ops.fact.id.IdStateReader;
 import io.delayline.ops.fact.series.StoredSeries;
 import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
-import io.delayline.ops.query.find.IdSelector;
-import io.delayline.ops.query.find.IdState;
-import io.delayline.ops.query.find.IdStateReader;
 import io.delayline.ops.source.table.Table;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -25,12 +26,14 @@ import java.util.stream.Collectors;
 public final class TableIdLookup implements IdLookup {
   private static final int LATEST_ENTRIES = 20;
 
+  private final IdRecords records;
   private final SettingsTimeline settings;
   private final Table table;
   private final InstantSource wall;
 
-  public TableIdLookup(SettingsTimeline settings, Table table, InstantSource wall) {
-    this.settings = settings;
+  public TableIdLookup(IdRecords records, Table table, InstantSource wall) {
+    this.records = records;
+    this.settings = records.settings();
     this.table = table;
     this.wall = wall;
   }
@@ -46,13 +49,8 @@ public final class TableIdLookup implements IdLookup {
     if (!needsWaiting) {
       return ConcurrentReads.map(keys, key -> facts(key, () -> Waiting.NOTHING));
     }
-    var withdrawals = Withdrawals.forMany(table, wall);
     var reader =
-        new IdStateReader(
-            SeriesQuery.of(table.stores().idIndex(), withdrawals, wall),
-            withdrawals,
-            settings.config().cancellation().idIndex(),
-            (_, _, _) -> Optional.empty());
+        new IdStateReader(table, Withdrawals.forMany(table, wall), records, wall, Duration.ZERO);
     return ConcurrentReads.map(keys, key -> facts(key, () -> waiting(key, reader)));
   }
 
@@ -69,7 +67,7 @@ public final class TableIdLookup implements IdLookup {
 
   private Waiting waiting(IndexKey key, IdStateReader reader) {
     var selector = new IdSelector(key.topic(), key.id(), Optional.empty(), null);
-    IdState state = reader.read(List.of(selector), _ -> List.of());
+    IdState state = reader.read(List.of(selector));
     Instant now = wall.instant();
     Optional<StoredSeries> series = state.series().filter(each -> each.isStoppable(now));
     if (series.isPresent()) {
@@ -78,7 +76,7 @@ public final class TableIdLookup implements IdLookup {
         case STOPPED, PURGED, ENDED -> Waiting.NOTHING;
       };
     }
-    PurgeRules purges = reader.arrivals().purges().rules();
+    PurgeRules purges = reader.withdrawals().purges().rules();
     List<IndexedMessage> pending =
         state.active().stream()
             .filter(each -> each.due().isAfter(now))

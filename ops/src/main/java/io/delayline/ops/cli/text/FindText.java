@@ -1,7 +1,7 @@
 package io.delayline.ops.cli.text;
 
+import io.delayline.ops.fact.id.HistoryEvent;
 import io.delayline.ops.query.find.FindResult;
-import io.delayline.ops.query.find.HistoryEvent;
 import io.delayline.ops.query.find.MessageStatus;
 import io.delayline.ops.query.find.MessageStatusText;
 import java.util.ArrayList;

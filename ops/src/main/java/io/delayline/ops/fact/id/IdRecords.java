@@ -1,6 +1,7 @@
 package io.delayline.ops.fact.id;
 
 import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DerivedIds;
@@ -13,6 +14,7 @@ import io.delayline.model.TargetRules;
 import io.delayline.ops.base.Lazy;
 import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.ops.fact.topic.GroupOffsets;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.Cluster;
 import io.delayline.ops.source.Scan;
 import io.delayline.ops.source.TopicReader;
@@ -53,7 +55,11 @@ public record IdRecords(Cluster cluster, SettingsTimeline settings) {
    * @param latestFirst without their keys and values
    * @param isComplete whether every record of the scan was read
    */
-  public record Messages(List<DelayedMessage> latestFirst, boolean isComplete) {}
+  public record Messages(List<DelayedMessage> latestFirst, boolean isComplete) {
+    public List<IndexedMessage> identified() {
+      return latestFirst.stream().map(Withdrawals::identify).toList();
+    }
+  }
 
   /** Returns the target and the {@code delay-id} in normalized headers, unless one is too long. */
   public static Optional<IndexKey> keyOf(List<Header> headers) {

@@ -2,12 +2,10 @@ package io.delayline.ops.query.find;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.delayline.cli.RelayHttpClient;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.TopicPatterns;
 import io.delayline.ops.base.QueryJson;
-import java.net.URI;
-import java.net.http.HttpResponse;
+import io.delayline.ops.source.Replicas;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,12 +27,9 @@ final class CancelWaitQuery {
    *
    * @throws ServiceUnavailableException if none reports a wait of this target, but one may have it
    */
-  static boolean anyWaits(List<String> addresses, String target) {
-    List<Reply> replies;
-    try (var http = new RelayHttpClient()) {
-      var pending = addresses.stream().map(address -> query(http, address, target)).toList();
-      replies = pending.stream().map(CompletableFuture::join).toList();
-    }
+  static boolean anyWaits(Replicas replicas, List<String> addresses, String target) {
+    var pending = addresses.stream().map(address -> query(replicas, address, target)).toList();
+    List<Reply> replies = pending.stream().map(CompletableFuture::join).toList();
     if (replies.contains(Reply.WAITS)) {
       return true;
     } else if (replies.contains(Reply.FAILED)) {
@@ -45,15 +40,15 @@ final class CancelWaitQuery {
     return false;
   }
 
-  private static CompletableFuture<Reply> query(
-      RelayHttpClient http, String address, String target) {
-    return http.get(URI.create("http://" + address + "/api/status"), TIMEOUT)
-        .thenApply(response -> parse(response, target))
+  private static CompletableFuture<Reply> query(Replicas replicas, String address, String target) {
+    return replicas
+        .get(address, "/api/status", TIMEOUT)
+        .thenApply(response -> response.map(each -> parse(each, target)).orElse(Reply.FAILED))
         .exceptionally(_ -> Reply.FAILED);
   }
 
-  private static Reply parse(HttpResponse<String> response, String target) {
-    if (response.statusCode() != 200) {
+  private static Reply parse(Replicas.Response response, String target) {
+    if (response.status() != 200) {
       return Reply.FAILED;
     }
     try {

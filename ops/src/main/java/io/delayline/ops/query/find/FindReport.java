@@ -8,12 +8,14 @@ import io.delayline.ops.base.MessageView;
 import io.delayline.ops.base.terminal.TerminalText;
 import io.delayline.ops.fact.deadletter.DeadLetterListing;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.id.EventHistory;
+import io.delayline.ops.fact.id.IdSelector;
+import io.delayline.ops.fact.id.IdState;
 import io.delayline.ops.fact.series.StoredSeries;
 import io.delayline.ops.query.find.MessageSearchEvidence.Absent;
 import io.delayline.ops.query.find.MessageSearchEvidence.DeadLettered;
 import io.delayline.ops.query.find.MessageSearchEvidence.InTarget;
 import io.delayline.ops.query.find.MessageStateRule.Verdict;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,9 +35,6 @@ import java.util.stream.Stream;
  * and the dead-letter topics add. It lists verdicts and never changes one.
  */
 final class FindReport {
-  /** Limits the time for following moves. Without the id index, each move needs a scan of Kafka. */
-  private static final Duration MAX_FOLLOW_TIME = Duration.ofSeconds(30);
-
   private static final int MAX_LETTER_NOTES = 5;
   private static final int NEXT_OCCURRENCES = 3;
 
@@ -121,12 +120,12 @@ final class FindReport {
   /** Returns the first replacements of a message that are not shown yet, and its last one. */
   private List<MessageFacts> movesOf(MessageFacts message) {
     List<MessageFacts> chain = new ArrayList<>();
-    Deadline deadline = Deadline.after(MAX_FOLLOW_TIME);
+    Deadline deadline = Deadline.after(IdState.MAX_FOLLOW_TIME);
     Optional<MessageFacts> next = verdictOf(message).replacement();
     while (next.isPresent() && !shown.contains(next.get()) && !chain.contains(next.get())) {
       chain.add(next.get());
       if (deadline.hasPassed()) {
-        notes.add(MessageStatusText.MOVES_TIMED_OUT);
+        notes.add(IdState.MOVES_TIMED_OUT);
         break;
       }
       next = verdictOf(next.get()).replacement();
@@ -172,12 +171,12 @@ final class FindReport {
         Stream.concat(
                 id.state.messages().stream().map(each -> each.subject().id()),
                 shown.stream().map(each -> each.id))
-            .map(IndexedMessageLookup::toSecond)
+            .map(IdSelector::toSecond)
             .collect(Collectors.toCollection(HashSet::new));
     return id.deliveries().stream()
         .flatMap(found -> found.all().reversed().stream())
         .map(KafkaFacts.Delivery::id)
-        .filter(each -> known.add(IndexedMessageLookup.toSecond(each)))
+        .filter(each -> known.add(IdSelector.toSecond(each)))
         .limit(IdFacts.MAX_MESSAGES)
         .map(id::of)
         .toList();
@@ -253,13 +252,14 @@ final class FindReport {
     if (id.options.history()) {
       warnings.addAll(
           history.read(
-              id.sources,
+              id.sources.cluster(),
+              id.sources.config(),
               Optional.ofNullable(id.options.since()).or(() -> since),
-              id.options.scanTime()));
+              id.sources.ids().scanTime()));
     }
     return new FindResult(
         found,
-        series.map(each -> id.sources.series().view(each, NEXT_OCCURRENCES)).orElse(null),
+        series.map(each -> id.sources.ids().series().view(each, NEXT_OCCURRENCES)).orElse(null),
         messages,
         history.events(),
         warnings.stream().distinct().toList());

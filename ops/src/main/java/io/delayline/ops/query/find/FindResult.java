@@ -1,5 +1,6 @@
 package io.delayline.ops.query.find;
 
+import io.delayline.ops.fact.id.HistoryEvent;
 import io.delayline.ops.fact.series.SeriesView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -12,6 +12,10 @@ import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Lazy;
 import io.delayline.ops.base.terminal.TerminalText;
 import io.delayline.ops.fact.deadletter.DeadLetterListing;
+import io.delayline.ops.fact.id.IdSelector;
+import io.delayline.ops.fact.id.IdState;
+import io.delayline.ops.fact.id.TypingMistakes;
+import io.delayline.ops.fact.withdrawal.KnownPurges;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.query.find.KafkaFacts.Deliveries;
 import io.delayline.order.RecordPosition;
@@ -59,11 +63,11 @@ final class IdFacts {
     this.kafka = kafka;
     this.state = state;
     this.key = key;
-    this.now = sources.wall().instant();
+    this.now = sources.ids().wall().instant();
   }
 
   boolean isIndexed() {
-    return sources.isIndexed(key.topic());
+    return sources.ids().isIndexed(key.topic());
   }
 
   /** Returns the facts of a message that the id's state has, or that has replaced one. */
@@ -140,15 +144,13 @@ final class IdFacts {
 
   /** Scans the target for this message alone if the id's scan cannot have reached it. */
   Optional<Deliveries> deliveriesOf(MessageId id) {
-    MessageId wanted = IndexedMessageLookup.toSecond(id);
     Optional<Deliveries> shared =
         firstDue.get().filter(first -> !first.isAfter(id.due())).flatMap(_ -> deliveries());
     boolean isFirst = firstDue.get().equals(Optional.of(id.due()));
     return isFirst
             || shared.filter(found -> found.isComplete() || !found.of(id).isEmpty()).isPresent()
         ? shared
-        : kafka.deliveries(
-            id.due(), (found, _) -> IndexedMessageLookup.toSecond(found).equals(wanted));
+        : kafka.deliveries(id.due(), (found, _) -> IdSelector.isSameSecond(found, id));
   }
 
   /** Returns the dead letters with this id, whatever their target is. */
@@ -180,7 +182,8 @@ final class IdFacts {
 
   private Optional<Long> readWatermark() {
     try {
-      return Optional.of(sources.table().markerStore().readWatermarks().of(key.topic()));
+      return Optional.of(
+          sources.ids().table().stores().markerStore().readWatermarks().of(key.topic()));
     } catch (ServiceUnavailableException e) {
       kafka.warn(
           MessageStatusText.unchecked("the cancel watermark", String.valueOf(e.getMessage())));
@@ -188,8 +191,12 @@ final class IdFacts {
     }
   }
 
+  KnownPurges purges() {
+    return sources.ids().withdrawals().purges();
+  }
+
   /** Returns the mistakes in the user's input that would explain why nothing was found. */
   List<String> likelyMistakes() {
-    return MessageStatusText.likelyMistakes(key.topic(), key.delayId(), kafka.isTargetMissing());
+    return TypingMistakes.in(key.topic(), key.delayId(), kafka.isTargetMissing());
   }
 }

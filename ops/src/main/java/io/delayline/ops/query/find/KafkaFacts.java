@@ -1,56 +1,50 @@
 package io.delayline.ops.query.find;
 
+import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.feature.purge.PurgeRule;
 import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.DelayedMessage;
-import io.delayline.model.DerivedIds;
-import io.delayline.model.Header;
-import io.delayline.model.HeaderNames;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Lazy;
 import io.delayline.ops.fact.deadletter.DeadLetterListing;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.id.IdRecords;
+import io.delayline.ops.fact.id.IdSelector;
+import io.delayline.ops.fact.id.TypingMistakes;
+import io.delayline.ops.fact.output.Coverage;
+import io.delayline.ops.fact.output.Output;
+import io.delayline.ops.fact.topic.PurgeRange;
 import io.delayline.ops.query.find.MessageSearchEvidence.TargetRecord;
-import io.delayline.ops.source.TopicScanner.ScanLimit;
+import io.delayline.ops.source.Scan;
 import io.delayline.order.RecordPosition;
-import io.delayline.order.TotalWriteOrder;
-import io.delayline.relay.headers.DecodedRecord;
-import io.delayline.relay.headers.InstantParser;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.apache.kafka.common.KafkaException;
 
 /**
- * What Kafka and the replicas say about one id of a target. A source is read when it is first
- * needed. One that cannot be read gives an empty result and a warning, so that the search goes on.
- * Thread-safe.
+ * Asks Kafka and the replicas about one id of a target. A source that cannot be read gives an empty
+ * result and a warning, so that the search goes on. Thread-safe.
  */
 final class KafkaFacts {
   private static final int MAX_DELIVERIES = 1_000;
-
-  /** Bounds the memory for an id that is used again and again. */
-  private static final int MAX_RECORDS = 1_000;
-
-  private static final ScanLimit NEWEST_RECORDS = new ScanLimit(10_000, Duration.ofSeconds(2));
+  private static final int NEWEST_OFFSETS = 10_000;
+  private static final Duration NEWEST_TIME = Duration.ofSeconds(2);
+  private static final Duration GROUP_TIMEOUT = Duration.ofSeconds(5);
 
   /** A record of the target topic, and the message that it delivers. */
   record Delivery(MessageId id, TargetRecord record) {}
@@ -59,40 +53,61 @@ final class KafkaFacts {
   record Deliveries(List<Delivery> all, boolean isComplete) {
     List<TargetRecord> of(MessageId id) {
       return all.stream()
-          .filter(each ->
-              IndexedMessageLookup.toSecond(each.id()).equals(IndexedMessageLookup.toSecond(id)))
+          .filter(each -> IdSelector.isSameSecond(each.id(), id))
           .map(Delivery::record)
           .toList();
     }
   }
 
+  /**
+   * The messages of an id whose target has no id index, latest first.
+   *
+   * @param problem why the delay topics may have more
+   */
+  record Unindexed(List<IndexedMessage> messages, Optional<String> problem) {}
+
+  private record Probe(boolean isTargetMissing, Optional<RuntimeException> failure) {}
+
   private final FindSources sources;
+  private final IdRecords records;
   private final FindOptions options;
   private final String topic;
   private final Set<String> warnings = Collections.synchronizedSet(new LinkedHashSet<>());
 
-  /** Empty if Kafka is unreachable, so that no other call waits for it. */
-  private final Supplier<Optional<Boolean>> isTargetMissing;
+  /** Comes before every other call, so that none waits for a Kafka that is unreachable. */
+  private final Supplier<Probe> probe = new Lazy<>(this::probe);
 
   private final Supplier<Optional<Boolean>> replicasWait;
 
   KafkaFacts(FindSources sources, FindOptions options, String topic) {
     this.sources = sources;
+    this.records = sources.ids().records();
     this.options = options;
     this.topic = topic;
-    this.isTargetMissing =
-        new Lazy<>(
-            () -> attempt(() -> sources.kafka().isMissing(topic), MessageStatusText::noKafka));
     this.replicasWait =
         new Lazy<>(() ->
             check(
                 "whether the message waits for unread cancels",
-                () -> sources.kafka().replicasWaitForCancels(topic)));
+                () -> CancelWaitQuery.anyWaits(sources.replicas(), members().addresses(), topic)));
+  }
+
+  private Probe probe() {
+    try {
+      return new Probe(TypingMistakes.isMissing(sources.cluster(), topic), Optional.empty());
+    } catch (ConfigurationException | ServiceUnavailableException e) {
+      return new Probe(false, Optional.of(e));
+    }
+  }
+
+  boolean isReachable() {
+    Optional<RuntimeException> failure = probe.get().failure();
+    failure.ifPresent(e -> warn(MessageStatusText.noKafka(String.valueOf(e.getMessage()))));
+    return failure.isEmpty();
   }
 
   /** Returns false unless the brokers have said so. */
   boolean isTargetMissing() {
-    return isTargetMissing.get().orElse(false);
+    return isReachable() && probe.get().isTargetMissing();
   }
 
   boolean replicasWaitForCancels() {
@@ -100,7 +115,12 @@ final class KafkaFacts {
   }
 
   Optional<ReplicaQueryResult> replicas(MessageId id) {
-    return check("the replicas", () -> sources.kafka().queryReplicas(topic, id));
+    return check(
+        "the replicas", () -> ReplicaQueryResult.query(sources.replicas(), members(), topic, id));
+  }
+
+  private ConsumerGroupMembers members() {
+    return sources.cluster().withTimeout(GROUP_TIMEOUT).members();
   }
 
   /** Scans the target from a due time to its end, to find duplicates too. */
@@ -109,40 +129,37 @@ final class KafkaFacts {
       return Optional.of(new Deliveries(List.of(), true));
     }
     List<Delivery> found = new ArrayList<>();
-    Predicate<SourceRecord> collect =
-        record -> {
-          Header.lastText(record.headers(), HeaderNames.DELAYED_ID)
-              .flatMap(DerivedIds::parseMessageId)
-              .filter(id -> isWanted.test(id, record))
-              .ifPresent(id -> found.add(deliveryOf(id, record)));
+    Predicate<Output> collect =
+        output -> {
+          output
+              .id()
+              .filter(id -> isWanted.test(id, output.record()))
+              .ifPresent(id -> found.add(deliveryOf(id, output)));
           return found.size() < MAX_DELIVERIES;
         };
-    var limit = ScanLimit.of(options.scanTime());
-    return check(
-            "topic " + topic,
-            () ->
-                sources
-                    .kafka()
-                    .scan(List.of(topic), Optional.of(due.minusSeconds(1)), limit, collect))
-        .map(isComplete -> new Deliveries(found, isComplete));
+    String source = "topic " + topic;
+    Instant since = due.minusSeconds(1);
+    Optional<Coverage> coverage =
+        check(source, () -> sources.outputs().search(topic, since, options.scanTime(), collect));
+    if (coverage.orElse(null) instanceof Coverage.Failed(String cause)) {
+      warn(MessageStatusText.unchecked(source, cause));
+      return Optional.empty();
+    }
+    return coverage.map(seen -> new Deliveries(found, !seen.equals(new Coverage.Scanned(false))));
   }
 
-  private static Delivery deliveryOf(MessageId id, SourceRecord record) {
-    Instant at = record.timestamp();
-    Instant written =
-        Header.lastText(record.headers(), HeaderNames.DELAYED_CREATED)
-            .flatMap(InstantParser::parse)
-            .orElse(at);
+  private static Delivery deliveryOf(MessageId id, Output output) {
+    Instant at = output.record().timestamp();
+    long lateness = Duration.between(id.due(), at).toMillis();
     return new Delivery(
-        id,
-        new TargetRecord(record.origin(), at, Duration.between(id.due(), at).toMillis(), written));
+        id, new TargetRecord(output.record().origin(), at, lateness, output.written().orElse(at)));
   }
 
   Optional<DeadLetterListing> deadLetters(Predicate<DeadLetterMetadata> filter) {
     var listing =
         check(
             MessageStatusText.DEAD_LETTERS,
-            () -> sources.kafka().deadLetters(options.scanTime(), filter));
+            () -> sources.deadLetters().list(scan -> scan.within(options.scanTime()), filter));
     if (listing.filter(found -> !found.complete()).isPresent()) {
       warn(MessageStatusText.timedOut(MessageStatusText.DEAD_LETTERS));
     }
@@ -155,71 +172,78 @@ final class KafkaFacts {
    * @param since empty for the newest records, so that the search of a large topic stays short
    */
   List<DelayedMessage> written(Set<IndexKey> keys, Optional<Instant> since) {
-    Deque<DelayedMessage> found = new ArrayDeque<>();
-    BiPredicate<RecordPosition, DecodedRecord> collect =
-        (_, record) -> {
-          record.messageToDeliver().map(KafkaFacts::withoutContent).ifPresent(found::addLast);
-          if (found.size() > MAX_RECORDS) {
-            found.removeFirst();
-          }
-          return true;
-        };
-    ScanLimit limit = since.isPresent() ? ScanLimit.of(options.scanTime()) : NEWEST_RECORDS;
-    if (check("the delay topics", () -> sources.scanIds(keys, since, limit, collect))
-            .equals(Optional.of(false))
-        && since.isPresent()) {
+    Scan scan =
+        since.isPresent()
+            ? records.all().since(since).within(sources.ids().scanTime())
+            : records.all().newest(NEWEST_OFFSETS).within(NEWEST_TIME);
+    var found = check(MessageStatusText.DELAY_TOPICS, () -> messages(keys, scan));
+    if (since.isPresent() && found.filter(each -> !each.isComplete()).isPresent()) {
       warn(MessageStatusText.DELAY_TOPICS_TIMED_OUT);
     }
-    Function<DelayedMessage, RecordPosition> position = each -> RecordPosition.of(each.source());
-    if (found.size() < 2) {
-      return List.copyOf(found);
-    }
-    var order =
-        TotalWriteOrder.of(sources.arrivals().writeOrder(), found.stream().map(position).toList());
-    return found.stream().sorted(Comparator.comparing(position, order.reversed())).toList();
+    return found.map(IdRecords.Messages::latestFirst).orElse(List.of());
   }
 
-  private static DelayedMessage withoutContent(DelayedMessage message) {
-    SourceRecord source = message.source();
-    return new DelayedMessage(
-        new SourceRecord(source.origin(), source.timestamp(), null, null, source.headers()),
-        message.target(),
-        message.id());
+  /**
+   * Searches the delay topics for one meaning of a text. It does not warn, because another meaning
+   * may be the right one.
+   *
+   * @param isOnlySource whether to throw if Kafka is unreachable
+   */
+  Unindexed unindexed(IndexKey key, Duration time, boolean isOnlySource) {
+    RuntimeException failure = probe.get().failure().orElse(null);
+    if (failure != null && isOnlySource) {
+      throw failure;
+    } else if (failure != null) {
+      String cause = String.valueOf(failure.getMessage());
+      return new Unindexed(List.of(), Optional.of(MessageStatusText.noKafka(cause)));
+    }
+    try {
+      Scan scan = records.all().since(Optional.ofNullable(options.since())).within(time);
+      IdRecords.Messages found = messages(Set.of(key), scan);
+      return new Unindexed(
+          found.identified(),
+          Optional.of(MessageStatusText.DELAY_TOPICS_TIMED_OUT).filter(_ -> !found.isComplete()));
+    } catch (ConfigurationException | ServiceUnavailableException e) {
+      String cause = String.valueOf(e.getMessage());
+      return new Unindexed(
+          List.of(),
+          Optional.of(MessageStatusText.unchecked(MessageStatusText.DELAY_TOPICS, cause)));
+    }
+  }
+
+  private IdRecords.Messages messages(Set<IndexKey> keys, Scan scan) {
+    return records.messages(keys, scan, sources.ids().withdrawals()::writeOrder);
   }
 
   /** Returns whether the message was written in the purge's range; empty if that is not known. */
   Optional<Boolean> isWrittenIn(PurgeRule purge, MessageId id) {
-    Set<MessageId> found = new HashSet<>();
-    MessageId wanted = IndexedMessageLookup.toSecond(id);
-    Consumer<DelayedMessage> collect =
-        message -> {
-          if (IndexedMessageLookup.toSecond(message.id()).equals(wanted)) {
-            found.add(wanted);
-          }
-        };
+    AtomicBoolean isFound = new AtomicBoolean();
+    Consumer<DelayedMessage> note =
+        message -> isFound.compareAndSet(false, IdSelector.isSameSecond(message.id(), id));
     boolean isComplete =
         check(
-                "the delay topics",
-                () -> sources.kafka().scanRange(purge, options.scanTime(), collect))
-            .orElse(false);
-    return Optional.of(!found.isEmpty()).filter(isFound -> isFound || isComplete);
+                MessageStatusText.DELAY_TOPICS,
+                () -> sources.ranges().run(PurgeRange.of(purge), options.scanTime(), note))
+            .filter(coverage -> coverage.complete() && !coverage.mayBeDeleted())
+            .isPresent();
+    return Optional.of(isFound.get()).filter(found -> found || isComplete);
   }
 
   Optional<DelayedMessage> reread(RecordPosition position) {
-    return attempt(() -> sources.reread(position), MessageStatusText::unreadRecord)
+    return attempt(() -> records.reread(position), MessageStatusText::unreadRecord)
         .flatMap(record -> record);
   }
 
   private <T> Optional<T> check(String source, Supplier<T> read) {
-    return isTargetMissing
-        .get()
-        .flatMap(_ -> attempt(read, cause -> MessageStatusText.unchecked(source, cause)));
+    return isReachable()
+        ? attempt(read, cause -> MessageStatusText.unchecked(source, cause))
+        : Optional.empty();
   }
 
   private <T> Optional<T> attempt(Supplier<T> read, UnaryOperator<String> warning) {
     try {
       return Optional.of(read.get());
-    } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
+    } catch (ConfigurationException | ServiceUnavailableException e) {
       warn(warning.apply(String.valueOf(e.getMessage())));
       return Optional.empty();
     }

@@ -9,10 +9,14 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.Lazy;
+import io.delayline.ops.fact.id.CancelCause;
+import io.delayline.ops.fact.id.IdSelector;
+import io.delayline.ops.fact.id.IdVerdict;
+import io.delayline.ops.fact.id.ParkedMessageLookup;
+import io.delayline.ops.fact.id.ParkedMessageLookup.ParkedState;
 import io.delayline.ops.fact.series.StoredSeries;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.query.find.KafkaFacts.Deliveries;
-import io.delayline.ops.query.find.ParkedMessageLookup.ParkedState;
 import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +54,7 @@ final class MessageFacts {
   private final Supplier<Boolean> wasSentAgain = new Lazy<>(this::readWasSentAgain);
   private final Map<PurgeRule, Optional<Boolean>> isWrittenIn = new ConcurrentHashMap<>();
   private final Map<Instant, Optional<Instant>> writtenSince = new ConcurrentHashMap<>();
-  private final Map<List<?>, IdState.Moves> moves = new ConcurrentHashMap<>();
+  private final Map<List<?>, IdVerdict> moves = new ConcurrentHashMap<>();
 
   MessageFacts(
       IdFacts shared,
@@ -79,7 +83,8 @@ final class MessageFacts {
         .map(each ->
             shared
                 .sources
-                .arrivals()
+                .ids()
+                .withdrawals()
                 .markers()
                 .verdict(each.subject(), each.position(), each.series()))
         .equals(Optional.of(CancelVerdict.ORDER_UNKNOWN));
@@ -105,8 +110,7 @@ final class MessageFacts {
 
   private Stream<DelayedMessage> records(Optional<Instant> since) {
     return shared.kafka.written(Set.of(shared.key), since).stream()
-        .filter(each ->
-            IndexedMessageLookup.toSecond(each.id()).equals(IndexedMessageLookup.toSecond(id)));
+        .filter(each -> IdSelector.isSameSecond(each.id(), id));
   }
 
   /** Returns whether the id index shows that a replica has stored the message. */
@@ -125,8 +129,17 @@ final class MessageFacts {
         .flatMap(each ->
             shared
                 .sources
+                .ids()
                 .series()
                 .definedAt(IndexKey.ofOccurrence(each.subject()), each.position()));
+  }
+
+  /** Returns whether this is an occurrence that its series cannot have stored yet. */
+  boolean isAfterUpcomingOccurrence() {
+    return series()
+        .flatMap(each -> each.upcoming(shared.now))
+        .filter(id.due()::isAfter)
+        .isPresent();
   }
 
   /** Returns empty for an occurrence, because all occurrences of a series have the same origin. */
@@ -161,7 +174,7 @@ final class MessageFacts {
 
   private ParkedMessageLookup table() {
     return ParkedMessageLookup.of(
-        shared.sources,
+        shared.sources.ids(),
         position().map(RecordPosition::origin),
         Collections.max(List.of(shared.options.scanTime(), MIN_SLICE_TIME)));
   }
@@ -193,11 +206,11 @@ final class MessageFacts {
         since, _ -> records(Optional.of(since)).map(each -> each.source().timestamp()).findFirst());
   }
 
-  /** Returns the first move of the cancelled record with this exact due time. */
-  IdState.Moves firstMove(Instant due, Optional<RecordPosition> position) {
+  /** Says whether the cancelled record with this exact due time was moved. */
+  IdVerdict afterCancel(Instant due, Optional<RecordPosition> position) {
     return moves.computeIfAbsent(
         List.of(due, position),
-        _ -> shared.state.movesOf(new MessageId(id.delayId(), due), position, _ -> true));
+        _ -> shared.state.afterCancel(new MessageId(id.delayId(), due), position));
   }
 
   MessageFacts replacedBy(CancelCause.Replacement next) {

@@ -14,21 +14,24 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.Rejection;
 import io.delayline.model.RetryId;
 import io.delayline.model.RetryPolicy;
-import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Lazy;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.id.EventHistory;
+import io.delayline.ops.fact.id.IdSelector;
+import io.delayline.ops.fact.id.IdState;
+import io.delayline.ops.fact.id.IdStateReader;
 import io.delayline.ops.fact.series.StoredSeries;
-import io.delayline.ops.fact.settings.ReplicaRules;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
+import io.delayline.ops.query.find.KafkaFacts.Unindexed;
 import io.delayline.ops.query.find.MessageSearchEvidence.DeadLettered;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DecodedRecord;
-import io.delayline.runtime.ConfigurationException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +40,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,29 +48,9 @@ import org.jspecify.annotations.Nullable;
  * MessageStatusText} words the result. Use a new finder to see later changes.
  */
 public record MessageFinder(FindSources sources, FindOptions options) {
-  /** Runs a search with the {@link ReplicaRules}, which say how the replicas decode records. */
-  public static FindResult run(
-      DeploymentClient client, FindOptions options, Function<MessageFinder, FindResult> search) {
-    client.table(); // Fails at once if the table is unavailable, and shares it with the rules.
-    try (var rules = ReplicaRules.read(client)) {
-      return search.apply(new MessageFinder(FindSources.of(rules.client()), options));
-    }
-  }
-
   /** Whether a text is meant as a handle. No topic name contains a slash. */
   public static boolean isHandle(String text) {
     return text.matches("(?s)v\\d+/.*");
-  }
-
-  /** Returns the mistakes in a target and an id that would explain why a request found nothing. */
-  public static List<String> likelyMistakes(DeploymentClient client, String topic, String id) {
-    boolean isMissing;
-    try {
-      isMissing = new LiveFindKafka(client).isMissing(topic);
-    } catch (ConfigurationException | ServiceUnavailableException | KafkaException _) {
-      isMissing = false; // A failed lookup says nothing about the topic.
-    }
-    return MessageStatusText.likelyMistakes(topic, id, isMissing);
   }
 
   /**
@@ -118,8 +100,14 @@ public record MessageFinder(FindSources sources, FindOptions options) {
   }
 
   private FindResult findByMeanings(List<IdSelector> meanings, KafkaFacts kafka) {
-    var scans = new UnindexedIdScans(sources, meanings, options);
-    Set<IndexKey> keys = meanings.stream().map(IdSelector::key).collect(Collectors.toSet());
+    boolean isIndexed = sources.ids().isIndexed(meanings.getFirst().topic());
+    boolean mayBeDelayedId = meanings.stream().anyMatch(meaning -> meaning.due() != null);
+    Duration time = mayBeDelayedId ? IdStateReader.BEFORE_DELAYED_ID : sources.ids().scanTime();
+    Map<IndexKey, Unindexed> scans = new HashMap<>();
+    Function<IdSelector, Unindexed> scan =
+        each ->
+            scans.computeIfAbsent(each.key(), key -> kafka.unindexed(key, time, !mayBeDelayedId));
+    Set<IndexKey> keys = IdSelector.keysOf(meanings);
     Supplier<List<DelayedMessage>> newest =
         new Lazy<>(() -> kafka.written(keys, Optional.ofNullable(options.since())));
     // Only the delay topics have a message whose delay is too short for the index.
@@ -131,28 +119,31 @@ public record MessageFinder(FindSources sources, FindOptions options) {
                 .map(Withdrawals::identify)
                 .toList();
     IdState state =
-        reader()
+        sources
+            .ids()
             .read(
                 meanings,
-                each ->
-                    each.due() != null
-                            || !sources.isIndexed(each.topic())
-                            || generatedFrom(each).isPresent()
-                        ? scans.messages(each)
-                        : written.apply(each));
-    var id = new IdFacts(sources, options, kafka, state, state.selector().key());
-    return state
-        .selector()
-        .messageId()
-        .map(given -> findOne(id, selectedByDueTime(id, given), state.series()))
-        .orElseGet(() -> findLatest(id, scans.of(state.selector()), unindexed(state, written)));
+                each -> {
+                  if (each.due() != null || (isIndexed && generatedFrom(each).isPresent())) {
+                    return List.of();
+                  }
+                  return isIndexed ? written.apply(each) : scan.apply(each).messages();
+                });
+    IdSelector selector = state.selector();
+    var id = new IdFacts(sources, options, kafka, state, selector.key());
+    if (selector.messageId().isPresent()) {
+      return findOne(id, selectedByDueTime(id, selector.messageId().get()), state.series());
+    }
+    return isIndexed
+        ? findIndexed(id, shortDelays(state, written))
+        : findUnindexed(id, scan.apply(selector), time);
   }
 
   /**
    * The search is slow on a busy topic. It runs on request, or if the index says that nothing of
    * the id arrives, because that would mislead.
    */
-  private List<IndexedMessage> unindexed(
+  private List<IndexedMessage> shortDelays(
       IdState state, Function<IdSelector, List<IndexedMessage>> written) {
     if (!state.isFromIndex()
         || !state.selector().isWholeId()
@@ -186,33 +177,51 @@ public record MessageFinder(FindSources sources, FindOptions options) {
         report.written());
   }
 
-  /**
-   * @param scan empty if the target has an id index
-   */
-  private FindResult findLatest(
-      IdFacts id, Optional<UnindexedIdSearch> scan, List<IndexedMessage> unindexed) {
-    IdSelector selector = id.state.selector();
-    scan.ifPresent(found -> found.warnings().forEach(id.kafka::warn));
-    List<MessageFacts> messages = new ArrayList<>(id.latest());
-    scan.filter(_ -> selector.isWholeId())
-        .ifPresent(found ->
-            found
-                .otherDueTimes()
-                .forEach(due -> messages.add(id.of(new MessageId(selector.delayId(), due)))));
+  private FindResult findIndexed(IdFacts id, List<IndexedMessage> shortDelays) {
     FindReport report =
         new FindReport(id)
-            .withMessages(messages)
-            .withShortDelays(unindexed.stream().map(id::of).toList());
-    return (selector.isWholeId() ? report.withUnindexedRecords() : report)
-        .orAbsent(scan.map(UnindexedIdSearch::checked).orElse(List.of(MessageStatusText.ID_INDEX)))
-        .build(
-            id.state.series(),
-            historyOf(id.state),
-            id.state.messages().stream()
-                .limit(IdFacts.MAX_MESSAGES + 1L)
-                .map(message -> message.position().timestamp())
-                .min(Comparator.naturalOrder())
-                .filter(_ -> scan.isEmpty()));
+            .withMessages(id.latest())
+            .withShortDelays(shortDelays.stream().map(id::of).toList());
+    Optional<Instant> firstWritten =
+        id.state.messages().stream()
+            .limit(IdFacts.MAX_MESSAGES + 1L)
+            .map(message -> message.position().timestamp())
+            .min(Comparator.naturalOrder());
+    return complete(id, report, List.of(MessageStatusText.ID_INDEX), firstWritten);
+  }
+
+  /** The events can name further messages, whose records the delay topics have deleted. */
+  private FindResult findUnindexed(IdFacts id, Unindexed scan, Duration time) {
+    List<String> checked = new ArrayList<>();
+    scan.problem()
+        .ifPresentOrElse(id.kafka::warn, () -> checked.add(MessageStatusText.DELAY_TOPICS));
+    var events = new EventHistory(id.key.topic(), id.key.delayId(), null);
+    if (sources.config().cancellation().eventsTopic().isPresent() && id.kafka.isReachable()) {
+      Optional<Instant> since = Optional.ofNullable(options.since());
+      List<String> notes = events.read(sources.cluster(), sources.config(), since, time);
+      if (events.isComplete()) {
+        checked.add("the events");
+      } else {
+        notes.forEach(id.kafka::warn);
+      }
+    }
+    Set<Long> seconds = new HashSet<>();
+    scan.messages().forEach(each -> seconds.add(each.due().getEpochSecond()));
+    IdSelector selector = id.state.selector();
+    List<MessageFacts> messages = new ArrayList<>(id.latest());
+    for (Instant due : events.dueTimes().reversed()) {
+      if (selector.isWholeId() && seconds.add(due.getEpochSecond())) {
+        messages.add(id.of(new MessageId(selector.delayId(), due)));
+      }
+    }
+    return complete(id, new FindReport(id).withMessages(messages), checked, Optional.empty());
+  }
+
+  private FindResult complete(
+      IdFacts id, FindReport report, List<String> checked, Optional<Instant> historySince) {
+    return (id.state.selector().isWholeId() ? report.withUnindexedRecords() : report)
+        .orAbsent(checked)
+        .build(id.state.series(), historyOf(id.state), historySince);
   }
 
   /** The id index omits very short retries, so it is asked for an application's id of that form. */
@@ -223,7 +232,7 @@ public record MessageFinder(FindSources sources, FindOptions options) {
         retry ->
             state.messages().stream()
                     .anyMatch(message -> message.subject().id().delayId().equals(retry.toString()))
-                || (sources.isIndexed(topic)
+                || (sources.ids().isIndexed(topic)
                     && !stateOf(
                             IdSelector.of(new IndexKey(topic, new ApplicationId(retry.toString()))))
                         .isKnown());
@@ -239,13 +248,13 @@ public record MessageFinder(FindSources sources, FindOptions options) {
    * searches for the messages that it cancels.
    */
   public FindResult findByOrigin(RecordOrigin origin) {
-    SourceRecord record = sources.kafka().read(origin).orElse(null);
+    SourceRecord record = sources.cluster().read(origin).orElse(null);
     if (record == null) {
-      return FindResult.withoutId(
-          new MessageSearchEvidence.NoRecord(origin, sources.kafka().hasPartition(origin)),
-          List.of());
+      boolean exists =
+          origin.partition() < sources.cluster().partitionCount(origin.topic()).orElse(0);
+      return FindResult.withoutId(new MessageSearchEvidence.NoRecord(origin, exists), List.of());
     }
-    return switch (sources.decoder().apply(record)) {
+    return switch (sources.ids().records().decode(record)) {
       case DecodedRecord.Rejected(var rejection) -> findRejected(origin, rejection);
       case CancelRecord(var cancel, var replacement) when replacement.isEmpty() ->
           findById(
@@ -276,7 +285,7 @@ public record MessageFinder(FindSources sources, FindOptions options) {
 
   private FindResult findDefinition(IndexEntry definition) {
     IdFacts id = factsOf(IdSelector.of(definition.key()));
-    Optional<StoredSeries> series = sources.series().definedAt(id.key, definition.position());
+    Optional<StoredSeries> series = sources.ids().series().definedAt(id.key, definition.position());
     FindReport report =
         new FindReport(id)
             .withMessages(
@@ -312,10 +321,6 @@ public record MessageFinder(FindSources sources, FindOptions options) {
   }
 
   private IdState stateOf(IdSelector selector) {
-    return reader().read(List.of(selector), _ -> List.of());
-  }
-
-  private IdStateReader reader() {
-    return IdStateReader.of(sources, options.scanTime());
+    return sources.ids().read(List.of(selector));
   }
 }

@@ -7,6 +7,10 @@ import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.fact.deadletter.DeadLetterListing;
+import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.id.IdVerdict;
+import io.delayline.ops.fact.id.ParkedMessageLookup.MatchingRow;
+import io.delayline.ops.fact.id.ParkedMessageLookup.ParkedState;
 import io.delayline.ops.fact.withdrawal.KnownPurges;
 import io.delayline.ops.query.find.MessageSearchEvidence.Absent;
 import io.delayline.ops.query.find.MessageSearchEvidence.CancelledUpTo;
@@ -22,24 +26,26 @@ import io.delayline.ops.query.find.MessageSearchEvidence.QueueInference;
 import io.delayline.ops.query.find.MessageSearchEvidence.RecordCancelled;
 import io.delayline.ops.query.find.MessageSearchEvidence.TargetMissing;
 import io.delayline.ops.query.find.MessageSearchEvidence.TargetRecord;
-import io.delayline.ops.query.find.ParkedMessageLookup.MatchingRow;
-import io.delayline.ops.query.find.ParkedMessageLookup.ParkedState;
 import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Decides the state of one message. The verdict depends only on the {@link MessageFacts}, and is
- * final. The rule asks for the cheapest facts first, and for none that it does not need.
+ * Decides the state of one message, as a function of its {@link MessageFacts}. It asks for the
+ * cheapest facts first, and for none that it does not need.
  *
  * <p>SQS cannot be searched, so a message that is due soon and found nowhere else is assumed to be
  * in the delay queue.
+ *
+ * @param row empty if the table has no row of the message, or is not needed
  */
-final class MessageStateRule {
+record MessageStateRule(MessageFacts facts, Optional<MatchingRow> row) {
   /** Allows for clock skew and for messages received shortly before the lead time. */
   private static final Duration LEAD_MARGIN = Duration.ofSeconds(5);
 
@@ -58,210 +64,267 @@ final class MessageStateRule {
       Optional<MessageFacts> replacement,
       List<String> notes) {}
 
-  private final MessageFacts facts;
-  private final IdFacts shared;
-  private final Config config;
-  private final Instant now;
-  private final List<String> checked = new ArrayList<>(List.of("the table"));
-  private final List<String> notes = new ArrayList<>();
-  private Instant due;
-  private Optional<MatchingRow> row = Optional.empty();
+  /**
+   * What some steps of the rule have yielded.
+   *
+   * @param evidence empty if they have not settled the state
+   * @param checked the sources that certainly lack the message
+   */
+  private record Finding(
+      Optional<MessageSearchEvidence> evidence, List<String> checked, List<String> notes) {
+    static final Finding NONE = noting(List.of());
 
-  private MessageStateRule(MessageFacts facts) {
-    this.facts = facts;
-    this.shared = facts.shared;
-    this.config = shared.sources.config();
-    this.now = shared.now;
-    this.due = facts.id.due();
+    static Finding of(MessageSearchEvidence evidence) {
+      return of(Optional.of(evidence));
+    }
+
+    static Finding of(Optional<MessageSearchEvidence> evidence) {
+      return new Finding(evidence, List.of(), List.of());
+    }
+
+    static Finding notIn(String source) {
+      return new Finding(Optional.empty(), List.of(source), List.of());
+    }
+
+    static Finding noting(List<String> notes) {
+      return new Finding(Optional.empty(), List.of(), notes);
+    }
+
+    /** Takes the next step, unless the state is settled. */
+    Finding or(Supplier<Finding> step) {
+      if (evidence.isPresent()) {
+        return this;
+      }
+      Finding next = step.get();
+      return new Finding(next.evidence, concat(checked, next.checked), concat(notes, next.notes));
+    }
+  }
+
+  private static List<String> concat(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   static Verdict decide(MessageFacts facts) {
-    var rule = new MessageStateRule(facts);
-    MessageSearchEvidence found = rule.locate();
-    Optional<MessageFacts> next = rule.replacement(found);
-    Instant unseenDue = found instanceof CancelledUpTo cancel ? cancel.exactDue() : null;
-    return new Verdict(
-        next.isPresent() ? new Moved(next.get().id.due(), stateOf(next.get()), unseenDue) : found,
-        rule.due,
-        rule.row.map(MatchingRow::message),
-        next,
-        rule.notes);
+    Verdict own = locate(facts);
+    if (own.replacement().isEmpty()) {
+      return own;
+    }
+    // This looks only one move ahead, because a chain of moves can be long.
+    MessageFacts replacement = own.replacement().get();
+    Verdict next = locate(replacement);
+    var moved =
+        new Moved(
+            replacement.id.due(),
+            next.replacement().isPresent() ? MessageState.MOVED : next.evidence().state(),
+            own.evidence() instanceof CancelledUpTo cancel ? cancel.exactDue() : null);
+    return new Verdict(moved, own.due(), own.stored(), own.replacement(), own.notes());
   }
 
-  /** Looks only one move ahead, because a chain of moves can be long. */
-  private static MessageState stateOf(MessageFacts replacement) {
-    var rule = new MessageStateRule(replacement);
-    MessageSearchEvidence found = rule.locate();
-    return rule.replacement(found).isPresent() ? MessageState.MOVED : found.state();
-  }
-
-  private Optional<MessageFacts> replacement(MessageSearchEvidence found) {
-    IdState.Moves move =
-        switch (found) {
-          case RecordCancelled(var origin, var written) ->
-              facts.firstMove(due, Optional.of(new RecordPosition(written, origin)));
-          case CancelledUpTo(_, var named) ->
-              facts.firstMove(Objects.requireNonNullElse(named, due), Optional.empty());
-          default -> new IdState.Moves(List.of(), false, Optional.empty());
-        };
-    move.warning().ifPresent(notes::add);
-    return move.replacements().stream().findFirst().map(facts::replacedBy);
-  }
-
-  private MessageSearchEvidence locate() {
+  /** Gives a moved message the evidence of its cancel. */
+  private static Verdict locate(MessageFacts facts) {
+    var unread = new MessageStateRule(facts, Optional.empty());
     if (facts.isCancelled()) {
-      boolean hasUnknownOrder = facts.hasUnknownOrder();
-      if (hasUnknownOrder && !isPast()) {
-        notes.add(MessageStatusText.UNKNOWN_ORDER);
-      }
-      Optional<MessageSearchEvidence> letter =
-          hasUnknownOrder && isPast() ? rejected(false) : Optional.empty();
-      return letter.orElseGet(() -> RecordCancelled.at(facts.message.orElseThrow().position()));
+      return unread.verdict(unread.recordCancelled());
+    } else if (facts.isAfterUpcomingOccurrence()) {
+      return unread.verdict(unread.planned());
     }
-    if (facts.series().flatMap(series -> series.upcoming(now)).filter(due::isAfter).isPresent()) {
-      return planned();
-    }
-    ParkedState table = facts.parked();
-    row = table.active();
-    due = row.map(found -> found.message().due()).orElse(due);
-    table
-        .cancelled()
-        .filter(cancel -> !cancel.due().equals(due))
-        .ifPresent(cancel -> notes.add(MessageStatusText.cancelWithoutEffect(cancel.due())));
-    if (row.isPresent() && !row.get().isPromoted()) {
-      return purged(true).orElse(parked(row.get()));
-    }
-    if (facts.series().isPresent() && !isStored() && due.isAfter(now)) {
-      return planned();
-    }
-    return delivered()
-        .or(this::held)
-        .or(() -> rejected(false))
-        .or(() -> cancelled(table))
-        .orElseGet(this::inferred);
+    var rule = new MessageStateRule(facts, facts.parked().active());
+    return rule.verdict(rule.notCancelled());
   }
 
-  private MessageSearchEvidence planned() {
-    return purged(false)
-        .orElse(new LaterOccurrence(facts.series().orElseThrow().position().origin()));
+  private Verdict verdict(Finding finding) {
+    MessageSearchEvidence evidence = finding.evidence().orElseThrow();
+    Instant due =
+        evidence instanceof CancelledUpTo(_, var named) && named == null
+            ? facts.parked().cancelled().orElseThrow().due()
+            : due();
+    IdVerdict afterCancel =
+        switch (evidence) {
+          case RecordCancelled(var origin, var written) ->
+              facts.afterCancel(due, Optional.of(new RecordPosition(written, origin)));
+          case CancelledUpTo(_, var named) ->
+              facts.afterCancel(Objects.requireNonNullElse(named, due), Optional.empty());
+          default -> null;
+        };
+    return new Verdict(
+        evidence,
+        due,
+        row.map(MatchingRow::message),
+        afterCancel instanceof IdVerdict.Moved(_, var next)
+            ? Optional.of(facts.replacedBy(next))
+            : Optional.empty(),
+        afterCancel instanceof IdVerdict.CancelledOrMoved(_, String warning)
+            ? concat(finding.notes(), List.of(warning))
+            : finding.notes());
+  }
+
+  private IdFacts shared() {
+    return facts.shared;
+  }
+
+  private Config config() {
+    return shared().sources.config();
+  }
+
+  private Instant now() {
+    return shared().now;
+  }
+
+  private Instant due() {
+    return row.map(found -> found.message().due()).orElse(facts.id.due());
+  }
+
+  private boolean isPast() {
+    return due().isBefore(now().plusSeconds(1));
+  }
+
+  private Finding recordCancelled() {
+    Finding order = Finding.NONE;
+    if (facts.hasUnknownOrder()) {
+      order = isPast() ? rejected(false) : Finding.noting(List.of(MessageStatusText.UNKNOWN_ORDER));
+    }
+    return order.or(() -> Finding.of(RecordCancelled.at(facts.message.orElseThrow().position())));
+  }
+
+  private Finding notCancelled() {
+    List<String> notes =
+        facts.parked().cancelled().stream()
+            .filter(cancel -> !cancel.due().equals(due()))
+            .map(cancel -> MessageStatusText.cancelWithoutEffect(cancel.due()))
+            .toList();
+    var table = new Finding(Optional.empty(), List.of("the table"), notes);
+    if (row.isPresent() && !row.get().isPromoted()) {
+      return table.or(() -> purged(true)).or(() -> Finding.of(parked(row.get())));
+    } else if (facts.series().isPresent() && !isStored() && due().isAfter(now())) {
+      return table.or(this::planned);
+    }
+    Finding seen =
+        table.or(this::delivered).or(this::held).or(() -> rejected(false)).or(this::cancelled);
+    return seen.or(() -> inferred(seen.checked()));
+  }
+
+  private Finding planned() {
+    RecordOrigin definition = facts.series().orElseThrow().position().origin();
+    return purged(false).or(() -> Finding.of(new LaterOccurrence(definition)));
   }
 
   private InTable parked(MatchingRow found) {
-    Instant promotion = found.queuedWith().minus(config.shortDelay().shortDelayMax());
-    return new InTable(found.key(), promotion, !promotion.isAfter(now), found.slice());
+    Instant promotion = found.queuedWith().minus(config().shortDelay().shortDelayMax());
+    return new InTable(found.key(), promotion, !promotion.isAfter(now()), found.slice());
   }
 
   /** The first unclaimed occurrence is stored, unless an outage has skipped it for a later one. */
   private boolean isStored() {
+    Instant due = due();
     return row.isPresent()
         || facts
             .series()
             .map(series ->
                 due.equals(series.state().claimed())
                     || series.unclaimed().filter(due::equals).isPresent()
-                    || series.overdue(now).filter(due::equals).isPresent())
+                    || series.overdue(now()).filter(due::equals).isPresent())
             .orElse(facts.isInIndex());
   }
 
-  private boolean isPast() {
-    return due.isBefore(now.plusSeconds(1));
-  }
-
-  private Optional<MessageSearchEvidence> delivered() {
+  private Finding delivered() {
     KafkaFacts.Deliveries scan = isPast() ? facts.deliveries().orElse(null) : null;
     if (scan == null) {
-      return Optional.empty();
+      return Finding.NONE;
     }
     List<TargetRecord> own = scan.of(facts.id);
-    String source = "topic " + shared.key.topic();
+    String source = "topic " + shared().key.topic();
     if (!own.isEmpty()) {
-      return Optional.of(new InTarget(own));
-    } else if (scan.isComplete()) {
-      checked.add(source);
-    } else {
-      notes.add(MessageStatusText.timedOut(source));
+      return Finding.of(new InTarget(own));
     }
-    return Optional.empty();
+    return scan.isComplete()
+        ? Finding.notIn(source)
+        : Finding.noting(List.of(MessageStatusText.timedOut(source)));
   }
 
-  private Optional<MessageSearchEvidence> held() {
-    boolean isNear = due.isBefore(now.plus(config.shortDelay().lead()).plus(LEAD_MARGIN));
+  private Finding held() {
+    boolean isNear = due().isBefore(now().plus(config().shortDelay().lead()).plus(LEAD_MARGIN));
     ReplicaQueryResult replicas = isNear ? facts.replicas().orElse(null) : null;
     if (replicas == null) {
-      return Optional.empty();
+      return Finding.NONE;
     } else if (replicas.holder().isPresent()) {
       return purged(false)
           .or(() -> targetMissing(true))
-          .or(() -> replicas.holder().map(OnReplica::new));
-    } else if (replicas.warnings().isEmpty()) {
-      checked.add("the replicas");
+          .or(() -> Finding.of(new OnReplica(replicas.holder().get())));
     }
-    notes.addAll(replicas.warnings());
-    return Optional.empty();
+    return replicas.warnings().isEmpty()
+        ? Finding.notIn("the replicas")
+        : Finding.noting(replicas.warnings());
   }
 
   /**
    * Finds the latest dead letter. A resent one settles the state only of its own record, because
    * its copy can have the same id and due time.
    */
-  private Optional<MessageSearchEvidence> rejected(boolean includeResent) {
+  private Finding rejected(boolean includeResent) {
     Optional<String> origin = facts.position().map(at -> at.origin().toString());
-    return shared
-        .deadLetters()
-        .flatMap(listing ->
-            (includeResent || origin.isPresent() ? listing.all() : listing.notResent())
-                .reversed().stream()
-                    .filter(letter ->
-                        origin
-                            .map(letter.origin()::equals)
-                            .orElseGet(() ->
-                                letter.target().equals(shared.key.topic())
-                                    && letter.matches(facts.id)))
-                    .findFirst()
-                    .map(letter -> DeadLettered.of(letter, listing)));
+    Predicate<DeadLetterMetadata> isOwn =
+        letter ->
+            origin
+                .map(letter.origin()::equals)
+                .orElseGet(
+                    () -> letter.target().equals(shared().key.topic()) && letter.matches(facts.id));
+    return Finding.of(
+        shared()
+            .deadLetters()
+            .<MessageSearchEvidence>flatMap(listing ->
+                (includeResent || origin.isPresent() ? listing.all() : listing.notResent())
+                    .reversed().stream()
+                        .filter(isOwn)
+                        .findFirst()
+                        .map(letter -> DeadLettered.of(letter, listing))));
   }
 
   /** Applies to a message that may have been sent again, so that no single record stands for it. */
-  private Optional<MessageSearchEvidence> cancelled(ParkedState table) {
+  private Finding cancelled() {
     if (isStored()) {
-      return Optional.empty();
+      return Finding.NONE;
     }
+    ParkedState table = facts.parked();
     Optional<IndexedMessage> copy = facts.cancelledCopy();
     var cancel =
         table
             .cancelled()
-            .filter(each -> each.matches(due) && facts.position().isEmpty())
+            .filter(each -> each.matches(due()) && facts.position().isEmpty())
             .orElse(null);
     // A copy with a short delay is not in the table, and may not be in the id index.
     if ((cancel != null || copy.isPresent())
         && facts.message.isEmpty()
-        && Duration.between(now, due).abs().compareTo(config.shortDelay().shortDelayMax()) < 0
+        && Duration.between(now(), due()).abs().compareTo(config().shortDelay().shortDelayMax()) < 0
         && facts.wasSentAgain()) {
-      return Optional.empty();
+      return Finding.NONE;
     }
     if (cancel == null) {
-      return table.dropped().or(() -> copy.map(IndexedMessage::position)).map(RecordCancelled::at);
+      return Finding.of(
+          table
+              .dropped()
+              .or(() -> copy.map(IndexedMessage::position))
+              .<MessageSearchEvidence>map(RecordCancelled::at));
     }
     boolean isSeen =
         table.dueTimes().contains(cancel.due())
             || copy.filter(each -> each.due().equals(cancel.due())).isPresent();
-    due = isSeen ? cancel.due() : due;
-    return Optional.of(new CancelledUpTo(cancel.upTo().timestamp(), isSeen ? null : cancel.due()));
+    return Finding.of(new CancelledUpTo(cancel.upTo().timestamp(), isSeen ? null : cancel.due()));
   }
 
   /** Decides for a message that has been neither seen on its way nor seen to end. */
-  private MessageSearchEvidence inferred() {
+  private Finding inferred(List<String> checked) {
     // A short delay goes to the queue even while promotion lags.
-    boolean isShort = due.isBefore(now.plus(config.shortDelay().shortDelayMax()));
+    boolean isShort = due().isBefore(now().plus(config().shortDelay().shortDelayMax()));
     boolean isSeen = isStored() || facts.position().isPresent();
-    boolean isQueued = isSeen || (due.isAfter(now) && (isShort || facts.mayBeQueued()));
-    boolean waits = (isQueued || !shared.isIndexed()) && waitsForCancels();
+    boolean isQueued = isSeen || (due().isAfter(now()) && (isShort || facts.mayBeQueued()));
+    boolean waits = (isQueued || !shared().isIndexed()) && waitsForCancels();
     return purged(waits)
         .or(() -> targetMissing(isStored() || facts.message.isPresent()))
-        .orElseGet(() ->
+        .or(() ->
             isQueued || waits
-                ? new InQueue(inference(), isPast(), waits)
-                : rejected(true).orElseGet(this::absent));
+                ? Finding.of(new InQueue(inference(), isPast(), waits))
+                : rejected(true))
+        .or(() -> absent(checked));
   }
 
   private QueueInference inference() {
@@ -273,14 +336,15 @@ final class MessageStateRule {
     return facts.position().isPresent() ? QueueInference.DELAY_TOPIC : QueueInference.DUE_TIME;
   }
 
-  private Absent absent() {
-    if (shared.deadLetters().filter(DeadLetterListing::complete).isPresent()) {
-      checked.add(MessageStatusText.DEAD_LETTERS);
-    }
-    if (facts.series().isPresent()) {
-      notes.add(MessageStatusText.SKIPPED_OCCURRENCE);
-    }
-    return new Absent(List.copyOf(checked), isPast(), !shared.likelyMistakes().isEmpty());
+  private Finding absent(List<String> checked) {
+    List<String> all =
+        shared().deadLetters().filter(DeadLetterListing::complete).isPresent()
+            ? concat(checked, List.of(MessageStatusText.DEAD_LETTERS))
+            : checked;
+    return new Finding(
+        Optional.of(new Absent(all, isPast(), !shared().likelyMistakes().isEmpty())),
+        List.of(),
+        facts.series().stream().map(_ -> MessageStatusText.SKIPPED_OCCURRENCE).toList());
   }
 
   /**
@@ -291,15 +355,15 @@ final class MessageStateRule {
   private boolean waitsForCancels() {
     boolean hasGeneratedId =
         RecordOrigin.parse(facts.id.delayId())
-            .filter(at -> config.topics().delayTopics().contains(at.topic()))
+            .filter(at -> config().topics().delayTopics().contains(at.topic()))
             .isPresent();
-    return config.cancellation().mode().honoursMarkers()
-        && !due.isAfter(now)
+    return config().cancellation().mode().honoursMarkers()
+        && !due().isAfter(now())
         && !hasGeneratedId
         && facts.position().stream()
-            .allMatch(at -> CancellationCheck.allowsCancel(at.timestamp(), due))
-        && shared.isOpen(due)
-        && shared.kafka.replicasWaitForCancels();
+            .allMatch(at -> CancellationCheck.allowsCancel(at.timestamp(), due()))
+        && shared().isOpen(due())
+        && shared().kafka.replicasWaitForCancels();
   }
 
   private Optional<Instant> written() {
@@ -313,43 +377,50 @@ final class MessageStateRule {
    * @param isWaiting whether the message is known not to have been delivered. Otherwise, one that
    *     was due long before a purge was delivered, even if its topic has lost it.
    */
-  private Optional<MessageSearchEvidence> purged(boolean isWaiting) {
-    KnownPurges purges = shared.sources.arrivals().purges();
-    purges.note().ifPresent(notes::add);
-    String topic = shared.key.topic();
-    Optional<Instant> written = written();
+  private Finding purged(boolean isWaiting) {
+    KnownPurges purges = shared().purges();
+    Finding found = Finding.noting(purges.note().stream().toList());
     for (PurgeRule rule : purges.rules().rules()) {
-      if (rule.covers(topic, written.orElse(rule.writtenFrom()), due)
-          && (isWaiting || due.plus(config.rules().targetGrace()).isAfter(rule.createdAt()))) {
-        // Only the delay topic has the timestamp of a message that is neither parked nor indexed.
-        Optional<Boolean> isCovered =
-            written.isPresent() ? Optional.of(true) : facts.isWrittenIn(rule);
-        if (isCovered.isEmpty()) {
-          notes.add(MessageStatusText.mayBePurged(rule));
-        } else if (isCovered.get()) {
-          return Optional.of(new Purged(rule.id(), due.isBefore(now)));
-        }
-      }
+      found = found.or(() -> purgedBy(rule, isWaiting));
     }
-    Optional<PurgeRule> ended =
-        written.filter(_ -> !isWaiting).flatMap(time -> purges.rules().findEnded(topic, time, due));
-    ended.map(MessageStatusText::purgeHasEnded).ifPresent(notes::add);
-    return ended.map(rule -> new Purged(rule.id(), due.isBefore(now)));
+    return found.or(() ->
+        written()
+            .filter(_ -> !isWaiting)
+            .flatMap(time -> purges.rules().findEnded(shared().key.topic(), time, due()))
+            .map(ended ->
+                Finding.noting(List.of(MessageStatusText.purgeHasEnded(ended)))
+                    .or(() -> droppedBy(ended)))
+            .orElse(Finding.NONE));
+  }
+
+  private Finding purgedBy(PurgeRule rule, boolean isWaiting) {
+    if (!rule.covers(shared().key.topic(), written().orElse(rule.writtenFrom()), due())
+        || !(isWaiting || due().plus(config().rules().targetGrace()).isAfter(rule.createdAt()))) {
+      return Finding.NONE;
+    }
+    // Only the delay topic has the timestamp of a message that is neither parked nor indexed.
+    return (written().isPresent() ? Optional.of(true) : facts.isWrittenIn(rule))
+        .map(isCovered -> isCovered ? droppedBy(rule) : Finding.NONE)
+        .orElse(Finding.noting(List.of(MessageStatusText.mayBePurged(rule))));
+  }
+
+  private Finding droppedBy(PurgeRule rule) {
+    return Finding.of(new Purged(rule.id(), due().isBefore(now())));
   }
 
   /** The relay retries a due message for {@code DELAYLINE_TARGET_GRACE} if its topic is missing. */
-  private Optional<MessageSearchEvidence> targetMissing(boolean isSeen) {
-    if (due.isAfter(now) || !shared.kafka.isTargetMissing()) {
-      return Optional.empty();
+  private Finding targetMissing(boolean isSeen) {
+    if (due().isAfter(now()) || !shared().kafka.isTargetMissing()) {
+      return Finding.NONE;
     }
-    Duration grace = config.rules().targetGrace();
-    Instant oldest = now.minus(grace).minus(RETRY_MARGIN);
+    Duration grace = config().rules().targetGrace();
+    Instant oldest = now().minus(grace).minus(RETRY_MARGIN);
     Optional<Instant> written = isSeen ? written() : facts.writtenSince(oldest);
     boolean isConfirmed = isSeen || written.isPresent();
-    Instant start = written.filter(due::isBefore).orElse(due);
+    Instant start = written.filter(due()::isBefore).orElse(due());
     // If the grace period is over, the topic may have been deleted after the delivery.
-    return (isConfirmed || !shared.isIndexed()) && !start.isBefore(oldest)
-        ? Optional.of(new TargetMissing(shared.key.topic(), start.plus(grace), isConfirmed))
-        : Optional.empty();
+    return (isConfirmed || !shared().isIndexed()) && !start.isBefore(oldest)
+        ? Finding.of(new TargetMissing(shared().key.topic(), start.plus(grace), isConfirmed))
+        : Finding.NONE;
   }
 }

@@ -1,7 +1,6 @@
 package io.delayline.ops.query.find;
 
 import io.delayline.feature.purge.PurgeRule;
-import io.delayline.model.PrintableText;
 import io.delayline.ops.base.MessageView;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.ops.fact.deadletter.RejectedRecord;
@@ -22,8 +21,7 @@ public final class MessageStatusText {
   static final String DEAD_LETTERS = "the dead-letter topics";
   static final String SKIPPED_OCCURRENCE =
       "After an outage, a series skips the occurrences that it has missed.";
-  static final String MOVES_TIMED_OUT =
-      "Following its moves reached the time limit. Search for its id without a due time.";
+  static final String DELAY_TOPICS = "the delay topics";
   static final String DELAY_TOPICS_TIMED_OUT =
       "The search of the delay topics reached its time limit. Continue with 'delayline find"
           + " --since'.";
@@ -190,28 +188,6 @@ public final class MessageStatusText {
             + " may also have deleted the delivered record."
         : "Check the id and the due time. If the message was just sent, try again: while DynamoDB"
             + " is slow, it can take 15 minutes to appear.";
-  }
-
-  static List<String> likelyMistakes(String topic, String id, boolean isTopicMissing) {
-    List<String> mistakes = new ArrayList<>();
-    if (hasOuterSpace(topic)) {
-      mistakes.add(
-          "The topic %s starts or ends with a space. Try again without it."
-              .formatted(PrintableText.quoted(topic)));
-    } else if (isTopicMissing) {
-      mistakes.add("Topic " + topic + " does not exist.");
-    }
-    if (hasOuterSpace(id)) {
-      mistakes.add(
-          "The id %s starts or ends with a space, which counts as part of it. Try again without it."
-              .formatted(PrintableText.quoted(id)));
-    }
-    return mistakes;
-  }
-
-  /** Includes the no-break spaces, which a text copied from a web page can have. */
-  private static boolean hasOuterSpace(String text) {
-    return text.matches("(?s)[\\s\\p{Z}].*|.*[\\s\\p{Z}]");
   }
 
   static String missingBeforeDue(String topic) {

@@ -4,12 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
-import io.delayline.cli.RelayHttpClient;
 import io.delayline.model.MessageId;
+import io.delayline.ops.source.Replicas;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,34 +32,32 @@ public record ReplicaQueryResult(Optional<String> holder, List<String> warnings)
   private record ReplicaResponse(String address, boolean holds, String error) {}
 
   /** Queries all replicas concurrently, with a two-second timeout each. */
-  static ReplicaQueryResult query(ConsumerGroupMembers members, String target, MessageId id) {
+  static ReplicaQueryResult query(
+      Replicas replicas, ConsumerGroupMembers members, String target, MessageId id) {
     String path =
         "/api/held?topic=%s&id=%s&due=%d"
             .formatted(encoded(target), encoded(id.delayId()), id.due().toEpochMilli());
-    try (RelayHttpClient client = new RelayHttpClient()) {
-      var pending = members.addresses().stream().map(at -> query(client, at, path)).toList();
-      return of(pending.stream().map(CompletableFuture::join).toList(), members.isStable());
-    }
+    var pending =
+        members.addresses().stream()
+            .map(at -> replicas.get(at, path, TIMEOUT).thenApply(response -> parse(at, response)))
+            .toList();
+    return of(pending.stream().map(CompletableFuture::join).toList(), members.isStable());
   }
 
   private static String encoded(String text) {
     return URLEncoder.encode(text, UTF_8);
   }
 
-  private static CompletableFuture<ReplicaResponse> query(
-      RelayHttpClient client, String address, String path) {
-    return client
-        .get(URI.create("http://" + address + path), TIMEOUT)
-        .thenApply(response -> parse(address, response))
-        .exceptionally(_ -> new ReplicaResponse(address, false, "no response"));
-  }
-
-  private static ReplicaResponse parse(String address, HttpResponse<String> response) {
+  private static ReplicaResponse parse(String address, Optional<Replicas.Response> reply) {
+    Replicas.Response response = reply.orElse(null);
+    if (response == null) {
+      return new ReplicaResponse(address, false, "no response");
+    }
     try {
-      return response.statusCode() == 200
+      return response.status() == 200
           ? new ReplicaResponse(
               address, JSON.readTree(response.body()).path("held").asBoolean(), "")
-          : new ReplicaResponse(address, false, "HTTP " + response.statusCode());
+          : new ReplicaResponse(address, false, "HTTP " + response.status());
     } catch (IOException e) {
       return new ReplicaResponse(address, false, "the response is not JSON");
     }

@@ -1,12 +1,12 @@
 package io.delayline.ops.query.find;
 
-import static io.delayline.ops.query.find.ParkedMessageFixture.DUE;
+import static io.delayline.ops.fact.id.ParkedMessageFixture.DUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.model.DelayedMessage;
-import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourceRecord;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.List;
@@ -59,8 +59,7 @@ class MessageFinderTest {
   @Test
   void namesTheDeadLetterOfAMessageThatArrivedAfterAResend() {
     DelayedMessage message = site.accept("a", WRITTEN, DUE);
-    site.kafka.resent.add(
-        site.reject("a", DUE, "BAD_PARTITION", message.source().origin().toString()));
+    site.markResent(site.reject("a", DUE, "BAD_PARTITION", message.source().origin().toString()));
     site.deliver("a", DUE);
     assertThat(String.join("\n", find()))
         .startsWith("DELIVERED")
@@ -95,13 +94,12 @@ class MessageFinderTest {
   @Test
   void saysWhatHasBecomeOfADeadLetter() {
     DelayedMessage message = site.accept("a", WRITTEN, DUE);
-    RecordOrigin letter = site.reject("a", DUE, "EXPIRED", message.source().origin().toString());
+    SourceRecord letter = site.reject("a", DUE, "EXPIRED", message.source().origin().toString());
     String rejected = "REJECTED at 2026-06-01T12:00:00Z: EXPIRED, delay.dlt-0-0";
     assertThat(find()).containsExactly(rejected, "Why.");
-    site.kafka.dismissed.add(letter);
+    site.dismiss(letter);
     assertThat(find()).containsExactly(rejected + "; the dead letter is dismissed", "Why.");
-    site.kafka.dismissed.clear();
-    site.kafka.resent.add(letter);
+    site.markResent(letter);
     assertThat(find()).containsExactly(rejected + "; the dead letter was resent", "Why.");
   }
 
@@ -134,7 +132,7 @@ class MessageFinderTest {
   @Test
   void namesTheUnknownTopicOfAParkedMessage() {
     site.parked.park("a", site.accept("a", WRITTEN, DUE));
-    site.kafka.topics.remove("orders");
+    site.kafka.deleteTopic("orders");
     assertThat(find("orders", "a", WRITTEN))
         .hasSize(4)
         .last()
@@ -145,11 +143,11 @@ class MessageFinderTest {
   @Test
   void doesNotTakeAFailedLookupForAMissingTopic() {
     site.accept("a", WRITTEN, DUE);
-    site.kafka.failures.put("scan orders", new ConfigurationException("No metadata."));
+    site.failures.put("scan orders", new ConfigurationException("No metadata."));
     assertThat(find())
         .contains("Could not check topic orders: No metadata.")
         .noneMatch(line -> line.contains("does not exist"));
-    site.kafka.failures.put("describe", new ServiceUnavailableException("Timed out."));
+    site.failures.put("partitionCount", new ServiceUnavailableException("Timed out."));
     assertThat(find()).noneMatch(line -> line.contains("does not exist"));
   }
 
@@ -160,7 +158,7 @@ class MessageFinderTest {
       site.deliver("a", DUE.plusSeconds(i));
     }
     assertThat(find()).filteredOn(line -> line.startsWith("DELIVERED")).hasSize(10);
-    assertThat(site.kafka.calls).containsExactly("describe", "scan orders", "dead letters");
+    assertThat(site.calls).containsExactly("partitionCount", "scan orders", "scan delay.dlt");
     assertThat(site.table.calls(TableCall.READ_INDEX)).isEqualTo(1);
     assertThat(site.table.calls(TableCall.READ_ROWS)).isEqualTo(10);
     assertThat(site.table.calls(TableCall.READ_PURGES)).isZero();
@@ -170,7 +168,7 @@ class MessageFinderTest {
   void readsNeitherTheTargetNorTheReplicasForAParkedMessage() {
     site.parked.park("a", site.accept("a", WRITTEN, DUE));
     assertThat(find("orders", "a", WRITTEN).getFirst()).startsWith("PARKED");
-    assertThat(site.kafka.calls).containsExactly("describe", "dead letters");
+    assertThat(site.calls).containsExactly("partitionCount", "scan delay.dlt");
     assertThat(site.table.calls(TableCall.READ_PURGES)).isEqualTo(1);
     assertThat(site.table.calls(TableCall.READ_WATERMARK)).isZero();
   }
@@ -178,7 +176,7 @@ class MessageFinderTest {
   @Test
   void readsEachSourceOnceForAnUnknownId() {
     assertThat(find().getFirst()).startsWith("NOT FOUND");
-    assertThat(site.kafka.calls).containsExactly("describe", "scan delay", "dead letters");
+    assertThat(site.calls).containsExactly("partitionCount", "scan delay", "scan delay.dlt");
     assertThat(site.table.calls(TableCall.READ_ROWS)).isZero();
   }
 }

@@ -1,23 +1,27 @@
 package io.delayline.ops.query.find;
 
-import static io.delayline.ops.query.find.ParkedMessageFixture.DUE;
-import static io.delayline.ops.query.find.ParkedMessageFixture.written;
+import static io.delayline.ops.fact.id.ParkedMessageFixture.DUE;
+import static io.delayline.ops.fact.id.ParkedMessageFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
+import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.model.CallRefusedException;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.DeliveryTarget;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.fact.id.ParkedMessageFixture;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Searches for one message, by its due time or its position. */
@@ -33,7 +37,6 @@ class MessageStateRuleTest {
 
   private final FindFixture site = new FindFixture();
   private final ParkedMessageFixture table = site.parked;
-  private final FakeFindKafka lookup = site.kafka;
 
   private List<String> at(Instant now) {
     return at(now, ParkedMessageFixture.ID);
@@ -62,7 +65,8 @@ class MessageStateRuleTest {
     table.promote("a");
     assertThat(first(SOON))
         .isEqualTo("IN THE DELAY QUEUE, or with a replica: promoted from the table");
-    lookup.replicas = new ReplicaQueryResult(Optional.of("10.0.1.7:8080"), List.of());
+    site.kafka.setMembers(new ConsumerGroupMembers(List.of("10.0.1.7:8080"), true));
+    site.responses.put("/api/held", "{\"held\": true}");
     assertThat(first(SOON)).as("before the lead time").startsWith("IN THE DELAY QUEUE");
     assertThat(first(NEAR)).isEqualTo("HELD by the replica at 10.0.1.7:8080 until it is due");
     site.deliver("a", DUE);
@@ -121,22 +125,22 @@ class MessageStateRuleTest {
 
   @Test
   void reportsFailedLookupsAndContinues() {
-    lookup.failures.put(
-        "scan orders",
-        new TopicAuthorizationException("Not authorized to access topics: [orders]"));
-    lookup.replicas = new ReplicaQueryResult(Optional.empty(), List.of("One replica timed out."));
+    site.failures.put(
+        "scan orders", new CallRefusedException("Not authorized to access topics: [orders]"));
+    site.responses.remove("/api/held");
     assertThat(at(PAST))
         .contains(
             NOT_FOUND,
             "Could not check topic orders: Not authorized to access topics: [orders]",
-            "One replica timed out.");
+            "GET /api/held on replica replica:8080 failed: no response. The message may be on that"
+                + " replica; check that its HTTP port is reachable from here.");
     site.reject("a", DUE, "BAD_TIME", "delay-0-0");
     assertThat(first(PAST)).startsWith("REJECTED").contains("BAD_TIME");
   }
 
   @Test
   void searchesTableWhenKafkaIsUnavailable() {
-    lookup.failures.put("describe", new ServiceUnavailableException("Kafka is unavailable."));
+    site.failures.put("partitionCount", new ServiceUnavailableException("Kafka is unavailable."));
     String warning = "Topics and replicas were not checked: Kafka is unavailable.";
     assertThat(at(PAST)).contains(NOT_FOUND, warning);
     table.park("a", written(90));
@@ -177,6 +181,27 @@ class MessageStateRuleTest {
     assertThat(first(PAST)).startsWith("REJECTED");
   }
 
+  @Test
+  void findsTheRowOfARetryWhosePolicyHasChangedSince() {
+    recordPolicy(EARLY.minusSeconds(60), "1h; jitter=0%");
+    SourceRecord retry =
+        site.add("delay", EARLY, "delay-topic=orders", "delay-id=a", "delay-retry=slow");
+    table.park(
+        "a",
+        new DelayedMessage(retry, new DeliveryTarget("orders", null), new MessageId("a#1", DUE)));
+    recordPolicy(EARLY.plusSeconds(60), "2h; jitter=0%");
+
+    assertThat(site.find(EARLY.plusSeconds(120), finder -> finder.findByOrigin(retry.origin())))
+        .first()
+        .isEqualTo("PARKED in the table, row 1780315200#0, due 2026-06-01T12:00:00Z");
+  }
+
+  private void recordPolicy(Instant at, String policy) {
+    site.table
+        .journal()
+        .put(new JournalEntry.Settings(at, Map.of("DELAYLINE_RETRY_SLOW", policy), false));
+  }
+
   private String byPosition(SourceRecord record) {
     return site.find(PAST, finder -> finder.findByOrigin(record.origin())).getFirst();
   }
@@ -185,7 +210,7 @@ class MessageStateRuleTest {
   void aDueMessageWaitsForItsTopicDuringTheGracePeriod() {
     site.settings.put("DELAYLINE_TARGET_GRACE", "5m");
     site.accept("a", EARLY, DUE);
-    lookup.topics.remove("orders");
+    site.kafka.deleteTopic("orders");
     assertThat(String.join("\n", at(PAST)))
         .startsWith("Waiting: topic orders does not exist\nThe message is rejected")
         .contains("after 2026-06-01T12:05:00Z");
@@ -198,7 +223,7 @@ class MessageStateRuleTest {
   /** The user may have mistyped the topic, and a script relies on the exit code. */
   @Test
   void aMessageThatNoSourceKnowsIsNotFoundAlthoughItsTopicIsMissing() {
-    lookup.topics.remove("orders");
+    site.kafka.deleteTopic("orders");
     assertThat(at(PAST)).containsExactly(NOT_FOUND, "Topic orders does not exist.");
     site.settings.put("DELAYLINE_ID_INDEX", "off");
     var lines =
@@ -216,7 +241,7 @@ class MessageStateRuleTest {
   void reportsAWaitForCancelsOnlyWhileTheSecondIsOpenAndAReplicaReportsIt() {
     site.accept("a", EARLY, DUE);
     assertThat(first(PAST)).startsWith(QUEUED);
-    lookup.replicasWait = true;
+    site.reportAWaitForCancels();
     assertThat(first(PAST)).startsWith("WAITING until the replicas have read the cancels");
     assertThat(first(DUE.minusMillis(1))).startsWith(QUEUED);
     table.table.markers().raiseWatermark(Lane.ALL, DUE.getEpochSecond() + 1);
@@ -225,16 +250,16 @@ class MessageStateRuleTest {
 
   @Test
   void reportsNoWaitForAMessageThatCannotBeCancelled() {
-    lookup.replicasWait = true;
+    site.reportAWaitForCancels();
     assertThat(byPosition(site.send("a", DUE.minusSeconds(5), DUE))).startsWith("WAITING");
     assertThat(byPosition(site.send("a", DUE.minusSeconds(4), DUE))).startsWith(QUEUED);
-    assertThat(byPosition(lookup.add("delay", EARLY, "delay-topic=orders", "delay-until=" + DUE)))
+    assertThat(byPosition(site.add("delay", EARLY, "delay-topic=orders", "delay-until=" + DUE)))
         .startsWith(QUEUED);
   }
 
   @Test
   void assumesThatAnUnseenMessageWaitsOnlyIfNoIndexWouldHaveIt() {
-    lookup.replicasWait = true;
+    site.reportAWaitForCancels();
     assertThat(first(PAST)).startsWith("NOT FOUND");
     site.settings.put("DELAYLINE_ID_INDEX", "off");
     assertThat(first(PAST)).startsWith("WAITING, if it was sent,");
@@ -243,11 +268,13 @@ class MessageStateRuleTest {
   @Test
   void warnsOnceIfTheReplicasCannotBeAsked() {
     site.accept("a", EARLY, DUE);
-    lookup.failures.put("waits", new ServiceUnavailableException("No response."));
+    site.responses.remove("/api/status");
     assertThat(String.join("\n", at(PAST)))
         .startsWith(QUEUED)
-        .endsWith("waits for unread cancels: No response.");
-    lookup.failures.put("describe", new ServiceUnavailableException("Unreachable."));
-    assertThat(at(PAST)).noneMatch(line -> line.contains("No response."));
+        .endsWith(
+            "waits for unread cancels: GET /api/status on replica replica:8080 failed. 'delayline"
+                + " backlog' shows the consumer lag.");
+    site.failures.put("partitionCount", new ServiceUnavailableException("Unreachable."));
+    assertThat(at(PAST)).noneMatch(line -> line.contains("GET /api/status"));
   }
 }

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.model.MessageId;
 import io.delayline.ops.OpsFixtures;
+import io.delayline.ops.source.HttpReplicas;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ReplicaQueryResultTest {
+  private final HttpReplicas http = new HttpReplicas();
   private final List<HttpServer> servers = new ArrayList<>();
   private final List<String> queries = new ArrayList<>();
 
@@ -45,11 +47,13 @@ class ReplicaQueryResultTest {
 
   @AfterEach
   void stop() {
+    http.close();
     servers.forEach(server -> server.stop(0));
   }
 
-  private static ReplicaQueryResult query(boolean isSettled, String... addresses) {
+  private ReplicaQueryResult query(boolean isSettled, String... addresses) {
     return ReplicaQueryResult.query(
+        http,
         new ConsumerGroupMembers(List.of(addresses), isSettled),
         "orders",
         new MessageId("a&b ü", OpsFixtures.NOON));
@@ -87,25 +91,25 @@ class ReplicaQueryResultTest {
     String current = replica("/api/status", 200, "{\"cancelWaitSeconds\": 0}");
     String waiting = waitingReplica("*");
     String failing = replica("/api/status", 500, "{}");
-    assertThat(CancelWaitQuery.anyWaits(List.of(older, current), "shop")).isFalse();
-    assertThat(CancelWaitQuery.anyWaits(List.of(failing, current, waiting), "shop")).isTrue();
-    assertThatThrownBy(() -> CancelWaitQuery.anyWaits(List.of(current, failing), "shop"))
+    assertThat(CancelWaitQuery.anyWaits(http, List.of(older, current), "shop")).isFalse();
+    assertThat(CancelWaitQuery.anyWaits(http, List.of(failing, current, waiting), "shop")).isTrue();
+    assertThatThrownBy(() -> CancelWaitQuery.anyWaits(http, List.of(current, failing), "shop"))
         .hasMessageContaining(failing);
   }
 
   @Test
   void findsAWaitOnlyForTheTargetsThatAReplicaNames() throws IOException {
     List<String> replicas = List.of(waitingReplica("a", "b", "c", "d", "billing.*", "mail.v1"));
-    assertThat(CancelWaitQuery.anyWaits(replicas, "billing.reminders")).isTrue();
-    assertThat(CancelWaitQuery.anyWaits(replicas, "mail.v1")).isTrue();
-    assertThat(CancelWaitQuery.anyWaits(replicas, "mail")).isFalse();
-    assertThat(CancelWaitQuery.anyWaits(replicas, "shop")).isFalse();
+    assertThat(CancelWaitQuery.anyWaits(http, replicas, "billing.reminders")).isTrue();
+    assertThat(CancelWaitQuery.anyWaits(http, replicas, "mail.v1")).isTrue();
+    assertThat(CancelWaitQuery.anyWaits(http, replicas, "mail")).isFalse();
+    assertThat(CancelWaitQuery.anyWaits(http, replicas, "shop")).isFalse();
   }
 
   @Test
   void doesNotGuessWhichTargetsWait() throws IOException {
     String unnamed = replica("/api/status", 200, "{\"cancelWaitSeconds\": 40}");
-    assertThatThrownBy(() -> CancelWaitQuery.anyWaits(List.of(unnamed), "shop"))
+    assertThatThrownBy(() -> CancelWaitQuery.anyWaits(http, List.of(unnamed), "shop"))
         .hasMessageContaining(unnamed);
   }
 

@@ -3,15 +3,16 @@ package io.delayline.sim.feature.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.MessageId;
-import io.delayline.model.TopicPatterns;
-import io.delayline.ops.fact.series.SeriesQuery;
+import io.delayline.ops.base.Deadline;
+import io.delayline.ops.fact.id.CancelCause;
+import io.delayline.ops.fact.id.IdSelector;
+import io.delayline.ops.fact.id.IdState;
+import io.delayline.ops.fact.id.IdStateReader;
+import io.delayline.ops.fact.id.IdVerdict;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
-import io.delayline.ops.query.find.CancelCause;
-import io.delayline.ops.query.find.IdSelector;
-import io.delayline.ops.query.find.IdState;
-import io.delayline.ops.query.find.IdStateReader;
-import io.delayline.ops.query.find.IdSummary;
-import io.delayline.ops.source.table.InMemoryTable;
+import io.delayline.ops.wiring.FindWiring;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.order.RecordPosition;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.ScenarioRun;
@@ -72,6 +73,7 @@ class IdStateSimulationTest {
                     .with("ID_INDEX", "on")
                     .with("RETRY_SLOW", RETRY_SECONDS + "s; jitter=0%"))
             .withSteadyServices();
+    var _ = s.env().cluster(); // It keeps the outputs from now on.
     var load = new IdIndexWorkload(s.env());
     for (int step = 1; step <= STEPS; step++) {
       for (String id : IDS) {
@@ -165,17 +167,9 @@ class IdStateSimulationTest {
 
   private void compare(SimEnvironment env) {
     Instant now = env.scheduler().instant();
-    var arrivals =
-        Withdrawals.forFew(
-            InMemoryTable.of(env.table(), env.catalog().intactObjects()), env.scheduler()::instant);
-    var series = SeriesQuery.of(env.table().idIndex(), arrivals, () -> now);
-    // The index has every replacement, so any request that it lacks is a cancel by due time.
-    var reader =
-        new IdStateReader(
-            series,
-            arrivals,
-            TopicPatterns.ALL,
-            (_, _, _) -> Optional.of(new CancelCause.Cancel()));
+    InstallationPorts ports = env.cluster().ports();
+    Withdrawals withdrawals = Withdrawals.forFew(ports.table(), ports.wall());
+    var reader = FindWiring.ids(ports, ports.readSettings(), withdrawals, Deadline.UNLIMITED);
     for (String text : IDS.stream().flatMap(id -> Stream.of(id, id + "#1")).toList()) {
       List<Message> literal = select(each -> each.applicationId.equals(text));
       check(
@@ -194,7 +188,7 @@ class IdStateSimulationTest {
 
   private static void check(
       IdStateReader reader, String text, @Nullable Instant due, List<Message> truth, Instant now) {
-    IdState state = reader.read(IdSelector.meaningsOf("t0", text, due), _ -> List.of());
+    IdState state = reader.read(IdSelector.meaningsOf("t0", text, due));
     String question = "%s, due %s, at %s".formatted(text, due, now);
     assertThat(state.active())
         .as(question)
@@ -204,17 +198,17 @@ class IdStateSimulationTest {
                 .filter(each -> !each.isCancelled)
                 .map(each -> each.record.origin())
                 .toList());
-    assertThat(state.summary(now)).as(question).isEqualTo(expected(truth, now));
+    assertThat(state.verdict(now)).as(question).isEqualTo(expected(truth, now));
   }
 
-  private static IdSummary expected(List<Message> truth, Instant now) {
+  private static IdVerdict expected(List<Message> truth, Instant now) {
     for (Message message : truth) {
       if (!message.isCancelled && !message.record.delivered() && message.record.due.isAfter(now)) {
-        return new IdSummary.Pending(message.id());
+        return new IdVerdict.Pending(message.id());
       }
     }
     if (truth.isEmpty()) {
-      return new IdSummary.Unknown();
+      return new IdVerdict.Unknown();
     }
     Message latest = truth.getFirst();
     Message last = latest;
@@ -222,10 +216,12 @@ class IdStateSimulationTest {
       last = last.replacement;
     }
     if (last.isCancelled) {
-      return new IdSummary.Cancelled(last.id());
+      return new IdVerdict.Cancelled(last.id());
     }
+    var position = new RecordPosition(last.record.created, last.record.origin());
     return latest.isCancelled
-        ? new IdSummary.Moved(latest.id(), last.id())
-        : new IdSummary.PastDue(latest.id());
+        ? new IdVerdict.Moved(
+            latest.id(), new CancelCause.Replacement(last.id(), Optional.of(position)))
+        : new IdVerdict.PastDue(latest.id());
   }
 }

@@ -1,4 +1,4 @@
-package io.delayline.ops.query.find;
+package io.delayline.ops.fact.id;
 
 import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleCodec;
@@ -23,12 +23,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** A table with records of one message: a@noon, for orders. */
-final class ParkedMessageFixture {
-  static final Instant DUE = OpsFixtures.NOON;
-  static final MessageId ID = new MessageId("a", DUE);
+public final class ParkedMessageFixture {
+  public static final Instant DUE = OpsFixtures.NOON;
+  public static final MessageId ID = new MessageId("a", DUE);
 
-  final ArrivalFixture stores = new ArrivalFixture();
-  final TestTable table = stores.table;
+  public final ArrivalFixture stores = new ArrivalFixture();
+  public final TestTable table = stores.table;
 
   ParkedMessageLookup parked() {
     return new ParkedMessageLookup(
@@ -40,7 +40,7 @@ final class ParkedMessageFixture {
   }
 
   /** A record of the message, written {@code minutes} before its due time. */
-  static DelayedMessage written(int minutes) {
+  public static DelayedMessage written(int minutes) {
     SourceRecord source =
         new SourceRecord(
             new RecordOrigin("delay", 3, 1_000 - minutes),
@@ -51,14 +51,14 @@ final class ParkedMessageFixture {
     return new DelayedMessage(source, new DeliveryTarget("orders", null), ID);
   }
 
-  void park(String sortKey, DelayedMessage message) {
+  public void park(String sortKey, DelayedMessage message) {
     Bundle bundle =
         new BundlePacker(new BundleCodec(), 61_440).pack(List.of(message)).getFirst().bundle();
     table.editor().putRow(RowPartitionKey.of(message, 1), sortKey, bundle.bytes());
   }
 
   /** Places the cursor at this row of the due second. */
-  void promote(String sortKey) {
+  public void promote(String sortKey) {
     table.checkpoints().createFrontier(new Frontier(DUE.getEpochSecond() + 1, 1));
     table.checkpoints().createCursor(0, new Cursor(DUE.getEpochSecond(), sortKey));
   }

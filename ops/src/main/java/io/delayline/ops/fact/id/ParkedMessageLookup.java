@@ -1,6 +1,7 @@
-package io.delayline.ops.query.find;
+package io.delayline.ops.fact.id;
 
 import io.delayline.feature.requests.check.CancelStatusQuery;
+import io.delayline.feature.tier.SliceSchedule;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.ObjectRange;
@@ -32,20 +33,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param origin selects one of several records with the same id and due second; empty for any
  */
-record ParkedMessageLookup(
+public record ParkedMessageLookup(
     StoredMessages rows,
     Optional<SliceSearch> slices,
     CheckpointStore checkpoints,
-    Withdrawals arrivals,
+    Withdrawals withdrawals,
     Optional<RecordOrigin> origin) {
 
-  static ParkedMessageLookup of(
-      FindSources sources, Optional<RecordOrigin> origin, Duration sliceTime) {
+  public static ParkedMessageLookup of(
+      IdStateReader ids, Optional<RecordOrigin> origin, Duration sliceTime) {
+    StoredMessages rows = StoredMessages.of(ids.table());
+    var schedule = new SliceSchedule(ids.config().shortDelay().limits(), ids.wall());
     return new ParkedMessageLookup(
-        sources.rows(),
-        sources.slices().map(locator -> new SliceSearch(locator, sliceTime)),
-        sources.checkpoints(),
-        sources.arrivals(),
+        rows,
+        ids.config()
+            .tier()
+            .bucket()
+            .map(_ -> new SliceSearch(new SliceLocator(rows, schedule), sliceTime)),
+        ids.table().checkpoints(),
+        ids.withdrawals(),
         origin);
   }
 
@@ -56,7 +62,7 @@ record ParkedMessageLookup(
    * @param queuedWith the second whose promotion leaves the message in the delay queue
    * @param slice null if the message is in the row itself
    */
-  record MatchingRow(
+  public record MatchingRow(
       RowPartitionKey key,
       DelayedMessage message,
       boolean isPromoted,
@@ -73,7 +79,7 @@ record ParkedMessageLookup(
    * @param dueTimes those of the records that were read, whether cancelled or not
    * @param unread why a slice that may hold the message could not be read
    */
-  record ParkedState(
+  public record ParkedState(
       Optional<MatchingRow> active,
       Optional<CancelStatusQuery.Cancel> cancelled,
       Optional<RecordPosition> dropped,
@@ -84,7 +90,7 @@ record ParkedMessageLookup(
    * Returns the due second before which messages can be in the delay queue; 0 before any replica
    * has run.
    */
-  long queuedBefore() {
+  public long queuedBefore() {
     long frontier = CheckpointSnapshot.frontier(checkpoints).map(Frontier::second).orElse(0L);
     return slices.map(search -> search.locator().queuedBefore(frontier)).orElse(frontier);
   }
@@ -96,7 +102,7 @@ record ParkedMessageLookup(
    * @param id matched by delay ID and due second
    * @throws io.delayline.model.ServiceUnavailableException if DynamoDB is unavailable
    */
-  ParkedState find(String target, MessageId id) {
+  public ParkedState find(String target, MessageId id) {
     Optional<Frontier> frontier = CheckpointSnapshot.frontier(checkpoints);
     int shards = frontier.map(Frontier::shards).orElse(1);
     List<MatchingRow> active = new ArrayList<>();
@@ -126,7 +132,7 @@ record ParkedMessageLookup(
     }
     return new ParkedState(
         active.reversed().stream().findFirst(),
-        arrivals.markers().latestCancel(target, id),
+        withdrawals.markers().latestCancel(target, id),
         dropped.stream().findFirst().map(message -> RecordPosition.of(message.source())),
         Stream.concat(active.stream().map(MatchingRow::message), dropped.stream())
             .map(DelayedMessage::due)
@@ -141,11 +147,11 @@ record ParkedMessageLookup(
   private boolean collectActive(
       Stream<MatchingRow> matches, List<MatchingRow> active, List<DelayedMessage> dropped) {
     return matches.anyMatch(row -> {
-      if (arrivals.isCancelled(row.message(), !row.isPromoted())) {
+      if (withdrawals.isCancelled(row.message(), !row.isPromoted())) {
         dropped.add(row.message());
         return false;
       }
-      boolean isPurged = arrivals.isPurged(row.message());
+      boolean isPurged = withdrawals.isPurged(row.message());
       active.add(isPurged ? 0 : active.size(), row);
       return !isPurged && !row.isPromoted();
     });

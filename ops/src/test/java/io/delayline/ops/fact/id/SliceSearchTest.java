@@ -1,4 +1,4 @@
-package io.delayline.ops.query.find;
+package io.delayline.ops.fact.id;
 
 import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,7 +28,7 @@ class SliceSearchTest {
             table.checkpoints(),
             new ArrivalFixture().query(),
             Optional.empty())
-        .find("orders", IndexedMessageLookup.toSecond(id));
+        .find("orders", IdSelector.toSecond(id));
   }
 
   @Test

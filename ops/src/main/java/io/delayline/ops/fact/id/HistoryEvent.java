@@ -1,4 +1,4 @@
-package io.delayline.ops.query.find;
+package io.delayline.ops.fact.id;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.delayline.ops.query.find;
+package io.delayline.ops.fact.id;
 
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
@@ -6,7 +6,6 @@ import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.model.RecordOrigin;
-import io.delayline.ops.source.TopicScanner.ScanLimit;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DecodedRecord;
 import java.time.Duration;
@@ -19,11 +18,18 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Looks for a request in the delay topics, and then in the events. */
-record KafkaRequestSearch(FindSources sources, Duration scanTime) implements RequestSearch {
-
-  @Override
-  public Optional<CancelCause> find(CancelKey subject, List<CancelMarker> markers, boolean isSeen) {
+/**
+ * Finds the request that has cancelled a message, if the id index does not show it. It looks in the
+ * delay topics, and then in the events.
+ */
+record RequestSearch(IdRecords records, Duration scanTime) {
+  /**
+   * Returns empty if no source has the request.
+   *
+   * @param markers the markers that cancel the message; not empty
+   * @param isSeen false if the markers may belong to several messages with this key
+   */
+  Optional<CancelCause> find(CancelKey subject, List<CancelMarker> markers, boolean isSeen) {
     Instant since =
         markers.stream()
             .map(marker -> marker.position().timestamp())
@@ -46,14 +52,14 @@ record KafkaRequestSearch(FindSources sources, Duration scanTime) implements Req
     SequencedMap<RecordPosition, CancelCause> found = new LinkedHashMap<>();
     // The replacement of a retry has the application's id, but its cancel has the retry's.
     Set<IndexKey> keys =
-        IdSelector.meaningsOf(subject.topic(), subject.id().delayId(), subject.due()).stream()
-            .map(IdSelector::key)
-            .collect(Collectors.toSet());
-    sources.scanIds(
-        keys,
-        Optional.of(since),
-        ScanLimit.of(scanTime),
-        (position, record) -> {
+        IdSelector.keysOf(
+            IdSelector.meaningsOf(subject.topic(), subject.id().delayId(), subject.due()));
+    records.scan(
+        keys::contains,
+        records.all().since(since).within(scanTime),
+        source -> {
+          RecordPosition position = RecordPosition.of(source);
+          DecodedRecord record = records.decode(source);
           DecodedRecord request =
               record instanceof IndexedRecord(_, var next) ? next.orElse(record) : record;
           if (request instanceof CancelRecord(var cancel, var replacement)
@@ -77,7 +83,7 @@ record KafkaRequestSearch(FindSources sources, Duration scanTime) implements Req
 
   private Optional<CancelCause> inEvents(CancelKey subject, Instant since) {
     var history = new EventHistory(subject.topic(), subject.id().delayId(), subject.due());
-    history.read(sources, Optional.of(since), scanTime);
+    history.read(records.cluster(), records.settings().config(), Optional.of(since), scanTime);
     return history.causeOfCancel(subject.due());
   }
 }

@@ -1,4 +1,4 @@
-package io.delayline.ops.query.find;
+package io.delayline.ops.fact.id;
 
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,7 @@ public record IdSelector(
     return meanings;
   }
 
-  static IdSelector of(IndexKey key) {
+  public static IdSelector of(IndexKey key) {
     return new IdSelector(key.topic(), key.id(), Optional.empty(), null);
   }
 
@@ -108,6 +109,19 @@ public record IdSelector(
       List<IndexedMessage> messages, Predicate<IndexedMessage> isExact) {
     List<IndexedMessage> exact = messages.stream().filter(isExact).toList();
     return exact.isEmpty() ? messages : exact;
+  }
+
+  public static Set<IndexKey> keysOf(List<IdSelector> meanings) {
+    return meanings.stream().map(IdSelector::key).collect(Collectors.toSet());
+  }
+
+  /** Users name a message by its id and its due second. */
+  public static MessageId toSecond(MessageId id) {
+    return new MessageId(id.delayId(), id.due().truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  public static boolean isSameSecond(MessageId one, MessageId other) {
+    return toSecond(one).equals(toSecond(other));
   }
 
   private static boolean isSameSecond(Instant one, Instant other) {

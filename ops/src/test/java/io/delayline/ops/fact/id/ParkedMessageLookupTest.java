@@ -1,6 +1,6 @@
-package io.delayline.ops.query.find;
+package io.delayline.ops.fact.id;
 
-import static io.delayline.ops.query.find.ParkedMessageFixture.written;
+import static io.delayline.ops.fact.id.ParkedMessageFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.purge.PurgeRule;

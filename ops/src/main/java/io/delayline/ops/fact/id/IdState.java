@@ -1,4 +1,4 @@
-package io.delayline.ops.query.find;
+package io.delayline.ops.fact.id;
 
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
@@ -12,14 +12,13 @@ import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.KafkaException;
 
 /**
  * The messages of an id, and what has become of each. The markers of a message are read once, when
@@ -28,13 +27,17 @@ import org.apache.kafka.common.KafkaException;
 public final class IdState {
 
   /** Limits the time for following moves. Without the id index, each move needs a scan of Kafka. */
-  private static final Duration MAX_FOLLOW_TIME = Duration.ofSeconds(30);
+  public static final Duration MAX_FOLLOW_TIME = Duration.ofSeconds(30);
+
+  public static final String MOVES_TIMED_OUT =
+      "Following its moves reached the time limit. Search for its id without a due time.";
+  private static final String NO_REQUEST = "The request that cancelled it was not found.";
 
   private final IdSelector selector;
   private final List<IndexedMessage> messages;
   private final boolean isFromIndex;
   private final List<StoredSeries> definitions;
-  private final Withdrawals arrivals;
+  private final Withdrawals withdrawals;
   private final CancelCauseLookup causes;
   private final Map<IndexedMessage, Boolean> isCancelled = new ConcurrentHashMap<>();
 
@@ -43,25 +46,25 @@ public final class IdState {
       List<IndexedMessage> messages,
       boolean isFromIndex,
       List<StoredSeries> definitions,
-      Withdrawals arrivals,
+      Withdrawals withdrawals,
       CancelCauseLookup causes) {
     this.selector = selector;
     this.messages = messages;
     this.isFromIndex = isFromIndex;
     this.definitions = definitions;
-    this.arrivals = arrivals;
+    this.withdrawals = withdrawals;
     this.causes = causes;
   }
 
   IdState withMessages(List<IndexedMessage> found) {
-    return new IdState(selector, found, false, definitions, arrivals, causes);
+    return new IdState(selector, found, false, definitions, withdrawals, causes);
   }
 
   public IdSelector selector() {
     return selector;
   }
 
-  boolean isFromIndex() {
+  public boolean isFromIndex() {
     return isFromIndex;
   }
 
@@ -73,7 +76,7 @@ public final class IdState {
    * Returns the selected messages, latest first. If the whole id is selected, they include its
    * latest series definition.
    */
-  List<IndexedMessage> messages() {
+  public List<IndexedMessage> messages() {
     return messages;
   }
 
@@ -107,131 +110,115 @@ public final class IdState {
   }
 
   /** Returns whether a marker covers the message, or its series has ended before it. */
-  boolean isCancelled(IndexedMessage message) {
+  public boolean isCancelled(IndexedMessage message) {
     Boolean known = isCancelled.get(message);
     if (known == null) {
-      known = arrivals.isCancelled(message);
+      known = withdrawals.isCancelled(message);
       isCancelled.put(message, known);
     }
     return known;
   }
 
-  /** Sums up the state. This reads Kafka only to explain a cancel that named a due time. */
-  public IdSummary summary(Instant now) {
+  /**
+   * Returns the verdict on the latest pending message, or else on the latest one. It follows moves
+   * to their end, and reads Kafka only to explain a cancel that named a due time.
+   */
+  public IdVerdict verdict(Instant now) {
     if (selector.isWholeId() && series().filter(each -> each.isStoppable(now)).isPresent()) {
-      return new IdSummary.SeriesRunning();
+      return new IdVerdict.SeriesRunning();
     }
     List<IndexedMessage> active = active();
     for (IndexedMessage message : active) {
       if (message.due().isAfter(now)) {
-        return new IdSummary.Pending(message.subject().id());
+        return new IdVerdict.Pending(message.subject().id());
       }
     }
     if (messages.isEmpty()) {
-      return selector.messageId().flatMap(this::summaryOfUnseen).orElse(new IdSummary.Unknown());
+      return selector.messageId().flatMap(this::ofUnseen).orElse(new IdVerdict.Unknown());
     }
     IndexedMessage latest =
         selector.due() == null || active.isEmpty() ? messages.getFirst() : active.getFirst();
     MessageId id = latest.subject().id();
     if (isDefinition(latest)) {
-      return new IdSummary.SeriesEnded(series().map(StoredSeries::lastDue).orElse(now));
+      return new IdVerdict.SeriesEnded(series().map(StoredSeries::lastDue).orElse(now));
     } else if (!isCancelled(latest)) {
-      return new IdSummary.PastDue(id);
+      return new IdVerdict.PastDue(id);
     }
     // A replacement would itself be the latest message of the whole id.
-    return selector.isWholeId() ? new IdSummary.Cancelled(id) : summaryOfCancelled(id);
+    return selector.isWholeId() ? new IdVerdict.Cancelled(id) : followMoves(id);
   }
 
   /**
-   * Summarizes a message that was not found from its cancel marker. Without the id index, the
-   * marker can be the only trace of the message.
+   * Judges a message that was not found by its cancel marker. Without the id index, the marker can
+   * be the only trace of the message.
    */
-  private Optional<IdSummary> summaryOfUnseen(MessageId id) {
-    return arrivals
+  private Optional<IdVerdict> ofUnseen(MessageId id) {
+    return withdrawals
         .markers()
         .latestCancel(selector.topic(), id)
         .filter(cancel -> cancel.matches(id.due()))
-        .map(cancel -> summaryOfCancelled(new MessageId(id.delayId(), cancel.due())));
+        .map(cancel -> followMoves(new MessageId(id.delayId(), cancel.due())));
   }
 
-  private IdSummary summaryOfCancelled(MessageId id) {
-    Moves moves = movesOf(id, Optional.empty(), _ -> false);
-    if (moves.warning().isPresent()) {
-      return new IdSummary.CancelledOrMoved(id, moves.warning().get());
+  /** Follows a cancelled message to its last replacement. */
+  private IdVerdict followMoves(MessageId id) {
+    Set<CancelCause.Replacement> seen = new HashSet<>();
+    Deadline deadline = Deadline.after(MAX_FOLLOW_TIME);
+    IdVerdict step = afterCancel(id, Optional.empty());
+    while (step instanceof IdVerdict.Moved(var from, var next)) {
+      if (!seen.add(next)) {
+        step = undecided(from, NO_REQUEST);
+      } else if (!hasMarker(new CancelKey(selector.topic(), next.id()), next.position())) {
+        // A message that was moved back to this time is in SQS, which cannot be searched.
+        return next.id().equals(id) ? new IdVerdict.Unknown() : new IdVerdict.Moved(id, next);
+      } else if (deadline.hasPassed()) {
+        step = undecided(next.id(), MOVES_TIMED_OUT);
+      } else {
+        step = byRequest(next.id(), next.position());
+      }
     }
-    MessageId last = moves.replacements().isEmpty() ? id : moves.replacements().getLast().id();
-    if (moves.endsWithCancel()) {
-      return new IdSummary.Cancelled(last);
-    }
-    // A message that was moved back to this time is in SQS, which cannot be searched.
-    return last.equals(id) ? new IdSummary.Unknown() : new IdSummary.Moved(id, last);
+    return step instanceof IdVerdict.CancelledOrMoved(_, String warning)
+        ? new IdVerdict.CancelledOrMoved(id, warning)
+        : step;
   }
 
   /**
-   * The replacements of a cancelled message, each of which has replaced the one before it.
-   *
-   * @param endsWithCancel whether a request is known to have cancelled the last message for good
-   * @param warning why there may be further replacements
-   */
-  record Moves(
-      List<CancelCause.Replacement> replacements,
-      boolean endsWithCancel,
-      Optional<String> warning) {}
-
-  /**
-   * Follows a cancelled message to its last replacement.
+   * Says whether a cancelled message was moved, and looks no further than its first replacement.
    *
    * @param position empty for the latest record with this id and due time
-   * @param stopAt ends the search early, at a replacement that the caller already knows
    */
-  Moves movesOf(
-      MessageId cancelled,
-      Optional<RecordPosition> position,
-      Predicate<CancelCause.Replacement> stopAt) {
-    List<CancelCause.Replacement> found = new ArrayList<>();
-    var subject = new CancelKey(selector.topic(), cancelled);
-    Optional<RecordPosition> at =
+  public IdVerdict afterCancel(MessageId cancelled, Optional<RecordPosition> position) {
+    return byRequest(
+        cancelled,
         position.or(() ->
             messages.stream()
                 .filter(each -> each.subject().id().equals(cancelled))
                 .findFirst()
-                .map(IndexedMessage::position));
-    String reason = "The request that cancelled it was not found.";
+                .map(IndexedMessage::position)));
+  }
+
+  private IdVerdict byRequest(MessageId id, Optional<RecordPosition> position) {
     try {
-      Deadline deadline = Deadline.after(MAX_FOLLOW_TIME);
-      while (true) {
-        if (deadline.hasPassed()) {
-          reason = MessageStatusText.MOVES_TIMED_OUT;
-          break;
-        }
-        CancelCause cause = causes.find(subject, at).orElse(null);
-        if (cause instanceof CancelCause.Cancel) {
-          return new Moves(found, true, Optional.empty());
-        }
-        if (!(cause instanceof CancelCause.Replacement next) || found.contains(next)) {
-          break;
-        }
-        found.add(next);
-        subject = new CancelKey(selector.topic(), next.id());
-        at = next.position();
-        if (stopAt.test(next) || !hasMarker(subject, at)) {
-          return new Moves(found, false, Optional.empty());
-        }
-      }
-    } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
-      reason = "Reading the request that cancelled it failed: " + e.getMessage();
+      return switch (causes.find(new CancelKey(selector.topic(), id), position).orElse(null)) {
+        case CancelCause.Cancel _ -> new IdVerdict.Cancelled(id);
+        case CancelCause.Replacement next -> new IdVerdict.Moved(id, next);
+        case null -> undecided(id, NO_REQUEST);
+      };
+    } catch (ConfigurationException | ServiceUnavailableException e) {
+      return undecided(id, "Reading the request that cancelled it failed: " + e.getMessage());
     }
-    return new Moves(
-        found,
-        false,
-        Optional.of(
-            "The message that was due at %s may have been moved to another time. %s"
-                .formatted(subject.due(), reason)));
+  }
+
+  private static IdVerdict undecided(MessageId id, String reason) {
+    return new IdVerdict.CancelledOrMoved(
+        id,
+        "The message that was due at %s may have been moved to another time. %s"
+            .formatted(id.due(), reason));
   }
 
   private boolean hasMarker(CancelKey subject, Optional<RecordPosition> position) {
     return position.isPresent()
         ? isCancelled(new IndexedMessage(subject, position.get()))
-        : !arrivals.markers().markersOf(subject, position).isEmpty();
+        : !withdrawals.markers().markersOf(subject, position).isEmpty();
   }
 }

@@ -1,4 +1,4 @@
-package io.delayline.ops.query.find;
+package io.delayline.ops.fact.id;
 
 import io.delayline.codec.UnreadableBundleException;
 import io.delayline.model.DelayedMessage;

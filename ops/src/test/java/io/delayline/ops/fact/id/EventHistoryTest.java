@@ -1,4 +1,4 @@
-package io.delayline.ops.query.find;
+package io.delayline.ops.fact.id;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

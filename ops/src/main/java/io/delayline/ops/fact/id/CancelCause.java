@@ -1,4 +1,4 @@
-package io.delayline.ops.query.find;
+package io.delayline.ops.fact.id;
 
 import io.delayline.model.MessageId;
 import io.delayline.order.RecordPosition;

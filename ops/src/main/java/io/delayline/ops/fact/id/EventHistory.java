@@ -1,4 +1,4 @@
-package io.delayline.ops.query.find;
+package io.delayline.ops.fact.id;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,12 +12,12 @@ import io.delayline.model.MessageId;
 import io.delayline.model.RetryId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.source.TopicScanner;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.Scan;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
@@ -27,13 +27,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /** Collects one message's lifecycle events from the events topic. */
-final class EventHistory {
+public final class EventHistory {
   private static final JsonMapper JSON = new JsonMapper();
-  private static final Duration SCAN_TIMEOUT = Duration.ofMinutes(1);
 
   /** The producer's clock may be ahead of a replica's. */
   private static final Duration CLOCK_SKEW_MARGIN = Duration.ofMinutes(1);
@@ -53,14 +51,15 @@ final class EventHistory {
   /**
    * @param due matched to the second; null for all messages with this id
    */
-  EventHistory(String target, String delayId, @Nullable Instant due) {
+  public EventHistory(String target, String delayId, @Nullable Instant due) {
     this(target, delayId, due, _ -> false);
   }
 
   /**
    * @param isRetry tells the retries to include from applications' ids that look like them
    */
-  EventHistory(String target, String delayId, @Nullable Instant due, Predicate<RetryId> isRetry) {
+  public EventHistory(
+      String target, String delayId, @Nullable Instant due, Predicate<RetryId> isRetry) {
     this.isRetry = isRetry;
     this.target = target;
     this.delayId = delayId;
@@ -68,32 +67,26 @@ final class EventHistory {
   }
 
   /**
-   * Scans the events topic for at most a minute.
+   * Scans the events topic.
    *
    * @param since start of the scan; empty for the beginning of the topic
    * @return the reasons why events may be missing
    */
-  List<String> read(FindSources sources, Optional<Instant> since, Duration timeLimit) {
-    Config.CancellationSettings config = sources.config().cancellation();
+  public List<String> read(
+      Cluster cluster, Config settings, Optional<Instant> since, Duration timeLimit) {
+    Config.CancellationSettings config = settings.cancellation();
     if (config.eventsTopic().isEmpty()) {
       return List.of("No history: DELAYLINE_EVENTS_TOPIC is not set.");
     }
     if (!config.history()) {
       notes.add("DELAYLINE_HISTORY is off: only cancellation events are published.");
     }
-    var limit = TopicScanner.ScanLimit.of(Collections.min(List.of(timeLimit, SCAN_TIMEOUT)));
+    Scan scan =
+        Scan.of(config.eventsTopic().get())
+            .since(since.map(time -> time.minus(CLOCK_SKEW_MARGIN)))
+            .within(timeLimit);
     try {
-      complete =
-          sources
-              .kafka()
-              .scan(
-                  List.of(config.eventsTopic().get()),
-                  since.map(time -> time.minus(CLOCK_SKEW_MARGIN)),
-                  limit,
-                  record -> {
-                    accept(record);
-                    return true;
-                  });
+      complete = cluster.forEach(scan, this::accept);
       if (!complete) {
         notes.add(
             "History may be incomplete: the scan timed out at about %s. Continue with 'delayline find --history --since'."
@@ -101,13 +94,13 @@ final class EventHistory {
       } else if (events.isEmpty()) {
         notes.add("No events found for this message.");
       }
-    } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
+    } catch (ConfigurationException | ServiceUnavailableException e) {
       notes.add("The events topic could not be read: " + e.getMessage());
     }
     return List.copyOf(notes);
   }
 
-  boolean isComplete() {
+  public boolean isComplete() {
     return complete;
   }
 
@@ -158,7 +151,7 @@ final class EventHistory {
   }
 
   /** Returns the due times that the events name, in the order of their first events. */
-  List<Instant> dueTimes() {
+  public List<Instant> dueTimes() {
     return events.stream()
         .filter(event -> event.path("id").asText().startsWith(delayId + "@"))
         .flatMap(event ->
@@ -194,7 +187,7 @@ final class EventHistory {
    * Returns the events, oldest first. A rejection event has no due time, so it is omitted if other
    * events of the same origin have a different due time.
    */
-  List<HistoryEvent> events() {
+  public List<HistoryEvent> events() {
     return events.stream()
         .filter(event ->
             event.has("due")
