@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.client.DelayedRecordFactory;
 import io.delayline.local.drill.Site;
 import io.delayline.model.RecordOrigin;
-import io.delayline.ops.action.change.CancelAndRescheduleService;
 import io.delayline.ops.action.change.ChangeResult;
 import io.delayline.ops.base.QueryJson;
 import io.delayline.ops.base.terminal.TerminalText;
@@ -14,6 +13,7 @@ import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.console.ConsoleOptions;
 import io.delayline.ops.console.ConsoleServer;
 import io.delayline.ops.source.TopicScanner;
+import io.delayline.ops.wiring.ChangeWiring;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.testkit.PromotedSite;
@@ -384,14 +384,9 @@ class IdCommandsIT {
   void aRequestHasAKnownOrderWithTheNextMessageOfAnIdWithoutAKey(boolean isMove) {
     String id = UUID.randomUUID().toString();
     await("find " + sendWithoutKey(id, 0), "PARKED");
+    var changes = ChangeWiring.service(client.ports(), Duration.ofMinutes(1), _ -> {});
     ChangeResult result =
-        CancelAndRescheduleService.run(
-            client,
-            Duration.ofMinutes(1),
-            changes ->
-                isMove
-                    ? changes.reschedule(indexed, id, null, due)
-                    : changes.cancel(indexed, id, null));
+        isMove ? changes.reschedule(indexed, id, null, due) : changes.cancel(indexed, id, null);
     RecordOrigin next = sendWithoutKey(id, 1);
 
     RecordPosition request = positionOf(Objects.requireNonNull(result.request()));
@@ -406,8 +401,8 @@ class IdCommandsIT {
 
   private static RecordPosition cancelById(String id) {
     ChangeResult cancel =
-        CancelAndRescheduleService.run(
-            client, Duration.ofMinutes(1), changes -> changes.cancel(indexed, id, null));
+        ChangeWiring.service(client.ports(), Duration.ofMinutes(1), _ -> {})
+            .cancel(indexed, id, null);
     return positionOf(Objects.requireNonNull(cancel.request()));
   }
 

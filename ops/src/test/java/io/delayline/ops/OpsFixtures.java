@@ -88,7 +88,7 @@ public final class OpsFixtures {
 
   /** The settings of replicas that have always had those of the command. */
   public static SettingsTimeline sharedSettings(Map<String, String> own) {
-    return recordedSettings(own, List.of(own));
+    return recordedSettings(own, List.of(CommandSettings.of(own).config().recordedValues()));
   }
 
   /** What a command learns from a journal in which replicas have recorded these settings. */

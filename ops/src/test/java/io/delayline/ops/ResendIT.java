@@ -12,7 +12,6 @@ import io.delayline.local.RelayProcess;
 import io.delayline.local.drill.Site;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.RecordOrigin;
-import io.delayline.ops.action.change.CancelAndRescheduleService;
 import io.delayline.ops.action.change.ChangeOutcome;
 import io.delayline.ops.action.resend.DeadLetterActions;
 import io.delayline.ops.action.resend.HeaderOverrides;
@@ -21,6 +20,7 @@ import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.deadletter.DeadLetterFilter;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.ops.fact.deadletter.DeadLetters;
+import io.delayline.ops.wiring.ChangeWiring;
 import io.delayline.testkit.PromotedSite;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -391,7 +391,7 @@ class ResendIT {
     send(APPEND_TIME, orders, "replaced", "delay-for", "1d");
     awaitPending(orders, "moved", 1L);
     awaitPending(orders, "replaced", 1L);
-    var changes = new CancelAndRescheduleService(client, Duration.ofMillis(1), _ -> {});
+    var changes = ChangeWiring.service(client.ports(), Duration.ofMillis(1), _ -> {});
     Instant later = Instant.now().plus(Duration.ofDays(3));
     relay.pause();
     try {
@@ -410,7 +410,7 @@ class ResendIT {
 
   @Test
   void aRescheduleWaitsForAMessageThatWasJustSent() {
-    var changes = new CancelAndRescheduleService(client, TIMEOUT, _ -> relay.resume());
+    var changes = ChangeWiring.service(client.ports(), TIMEOUT, _ -> relay.resume());
     relay.pause();
     try {
       send(APPEND_TIME, orders, "fresh", "delay-for", "1d");

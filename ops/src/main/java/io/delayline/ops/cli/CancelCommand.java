@@ -1,15 +1,14 @@
 package io.delayline.ops.cli;
 
-import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.action.change.ListCancelResult;
 import io.delayline.ops.cli.text.ListCancelText;
+import io.delayline.runtime.ConfigurationException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -84,10 +83,7 @@ public final class CancelCommand implements Callable<Integer> {
           "--due selects a message of one id. Remove it, or use --id instead of --file.");
     }
     try (InputStream in = file.toString().equals("-") ? System.in : RecordValueOptions.open(file)) {
-      ListCancelResult result =
-          dryRun
-              ? options.apply("Checking", changer -> changer.cancelList(options.topic, in, true))
-              : cancelList(in);
+      ListCancelResult result = dryRun ? options.cancelList(in, true) : cancelList(in);
       result.warnings().forEach(warning -> System.err.println("warning  " + warning));
       options.output.print(
           result, options.output.isJson() ? List.of() : ListCancelText.lines(result));
@@ -105,8 +101,10 @@ public final class CancelCommand implements Callable<Integer> {
         };
     Runtime.getRuntime().addShutdownHook(new Thread(reportIncomplete, "interrupted-list"));
     try {
-      return options.apply("Cancelling", changer -> changer.cancelList(options.topic, in, false));
-    } catch (ServiceUnavailableException | KafkaException e) {
+      return options.cancelList(in, false);
+    } catch (IllegalArgumentException | ConfigurationException e) {
+      throw e;
+    } catch (RuntimeException e) {
       reportIncomplete.run();
       throw e;
     } finally {

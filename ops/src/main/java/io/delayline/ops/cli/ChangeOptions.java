@@ -2,10 +2,13 @@ package io.delayline.ops.cli;
 
 import io.delayline.ops.action.change.CancelAndRescheduleService;
 import io.delayline.ops.action.change.ChangeResult;
+import io.delayline.ops.action.change.ListCancelResult;
 import io.delayline.ops.base.TimeArguments;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.cli.text.ChangeText;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.wiring.ChangeWiring;
+import io.delayline.ops.wiring.InstallationPorts;
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Function;
@@ -42,16 +45,20 @@ final class ChangeOptions {
 
   /** Makes a change, prints its result and returns the exit code. */
   int run(Function<CancelAndRescheduleService, ChangeResult> change) {
-    ChangeResult result = apply("Waiting for the result", change);
+    ChangeResult result;
+    try (var progress = ProgressReporter.start("Waiting for the result");
+        InstallationPorts ports = connection.open()) {
+      result = change.apply(ChangeWiring.service(ports, timeout, progress::update));
+    }
     output.print(result, ChangeText.lines(result));
     return result.outcome().isSuccess() ? 0 : 1;
   }
 
-  /** Makes a change, and reports its progress under the name of the task. */
-  <T> T apply(String task, Function<CancelAndRescheduleService, T> change) {
-    try (var progress = ProgressReporter.start(task);
-        DeploymentClient client = connection.createClient()) {
-      return CancelAndRescheduleService.run(client, timeout, progress::update, change);
+  ListCancelResult cancelList(InputStream list, boolean dryRun) {
+    try (var progress = ProgressReporter.start(dryRun ? "Checking" : "Cancelling");
+        InstallationPorts ports = connection.open()) {
+      return ChangeWiring.listCanceller(ports, topic, timeout, progress::update)
+          .cancel(list, dryRun);
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.delayline.ops.cli;
 
-import io.delayline.ops.action.change.CancelAndRescheduleService;
 import io.delayline.ops.action.change.ChangeResult;
 import io.delayline.ops.base.RecordView;
 import io.delayline.ops.base.terminal.ProgressReporter;
@@ -12,6 +11,7 @@ import io.delayline.ops.fact.series.SeriesPage;
 import io.delayline.ops.fact.series.SeriesQuery;
 import io.delayline.ops.fact.series.SeriesView;
 import io.delayline.ops.fact.series.StoredSeries;
+import io.delayline.ops.wiring.ChangeWiring;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -191,8 +191,7 @@ public final class SeriesCommand {
       }
       try (var _ = ProgressReporter.start("Waiting for the result")) {
         ChangeResult result =
-            CancelAndRescheduleService.run(
-                client, timeout, changer -> changer.stopSeries(name.topic, name.id));
+            ChangeWiring.service(client.ports(), timeout, _ -> {}).stopSeries(name.topic, name.id);
         output.print(result, ChangeText.lines(result));
         return result.outcome().isSuccess() ? 0 : 1;
       }

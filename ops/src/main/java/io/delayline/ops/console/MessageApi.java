@@ -9,11 +9,12 @@ import io.delayline.ops.action.change.CancelAndRescheduleService;
 import io.delayline.ops.action.change.ChangeResult;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.settings.DelayTopicSelector;
-import io.delayline.ops.fact.settings.ReplicaRules;
 import io.delayline.ops.query.find.FindOptions;
 import io.delayline.ops.query.find.FindResult;
 import io.delayline.ops.query.find.MessageFinder;
+import io.delayline.ops.wiring.ChangeWiring;
 import io.delayline.ops.wiring.FindWiring;
+import io.delayline.ops.wiring.InstallationPorts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -86,7 +87,9 @@ record MessageApi(DeploymentClient client, boolean showPayloads, ConsoleAuditLog
     String topic = request.required("topic");
     Instant due = request.newDue("due", null);
     String id = request.optional("id").orElseGet(() -> "test-" + UUID.randomUUID());
-    var records = OperatorRecords.forDelayTopic(delayTopic(topic));
+    InstallationPorts ports = client.ports();
+    String delayTopic = new DelayTopicSelector(ports.readSettings().config()).require(topic);
+    var records = OperatorRecords.forDelayTopic(delayTopic);
     List<String> problems = NameCheck.of(client, request).problems();
     if (!problems.isEmpty()) {
       throw new IllegalArgumentException(
@@ -99,17 +102,11 @@ record MessageApi(DeploymentClient client, boolean showPayloads, ConsoleAuditLog
     return changes.run(
         "send",
         request,
-        () -> new SentMessage(client.produce(List.of(delayed)).getFirst().origin(), id));
-  }
-
-  private String delayTopic(String target) {
-    try (var rules = ReplicaRules.read(client)) {
-      return new DelayTopicSelector(rules.client().config()).require(target);
-    }
+        () -> new SentMessage(ports.cluster().produce(List.of(delayed)).getFirst().origin(), id));
   }
 
   private ChangeResult change(Function<CancelAndRescheduleService, ChangeResult> change) {
-    return CancelAndRescheduleService.run(client, DECISION_TIMEOUT, change);
+    return change.apply(ChangeWiring.service(client.ports(), DECISION_TIMEOUT, _ -> {}));
   }
 
   private static @Nullable Instant due(ApiRequest request) {

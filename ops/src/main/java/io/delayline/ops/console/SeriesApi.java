@@ -1,11 +1,11 @@
 package io.delayline.ops.console;
 
-import io.delayline.ops.action.change.CancelAndRescheduleService;
 import io.delayline.ops.action.change.ChangeResult;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.series.SeriesPage;
 import io.delayline.ops.fact.series.SeriesQuery;
 import io.delayline.ops.fact.series.SeriesView;
+import io.delayline.ops.wiring.ChangeWiring;
 import io.javalin.http.NotFoundResponse;
 import java.time.Duration;
 import java.util.Set;
@@ -47,8 +47,8 @@ record SeriesApi(DeploymentClient client, ConsoleAuditLog changes) {
         () -> {
           String topic = request.required("topic");
           String id = request.required("id");
-          return CancelAndRescheduleService.run(
-              client, MessageApi.DECISION_TIMEOUT, changer -> changer.stopSeries(topic, id));
+          return ChangeWiring.service(client.ports(), MessageApi.DECISION_TIMEOUT, _ -> {})
+              .stopSeries(topic, id);
         });
   }
 }

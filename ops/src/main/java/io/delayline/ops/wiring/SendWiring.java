@@ -4,8 +4,11 @@ import io.delayline.ops.action.send.SendInput;
 import io.delayline.ops.action.send.SendOperation;
 import io.delayline.ops.action.send.TableIdLookup;
 import io.delayline.ops.fact.id.IdRecords;
+import io.delayline.ops.fact.id.IdStateReader;
 import io.delayline.ops.fact.settings.SettingsTimeline;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.table.Table;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -35,13 +38,20 @@ public final class SendWiring {
     SettingsTimeline settings =
         input.mayHaveRequests() ? SettingsTimeline.forRequests(read) : read.get();
     Table table = input.condition().isPresent() ? ports.table().outlastingOutages() : ports.table();
+    var ids =
+        new IdStateReader(
+            table,
+            Withdrawals.forMany(table, ports.wall()),
+            new IdRecords(ports.cluster(), settings),
+            ports.wall(),
+            Duration.ZERO);
     var destination =
         new SendOperation.Destination(
             ports.producerCluster(),
             delayTopic,
             settings,
             ports.intakeWait(),
-            new TableIdLookup(new IdRecords(ports.cluster(), settings), table, ports.wall()),
+            new TableIdLookup(ids),
             ports.wall());
     return new SendOperation(destination, input, warnings, progress);
   }

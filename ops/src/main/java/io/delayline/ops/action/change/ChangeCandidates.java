@@ -7,7 +7,6 @@ import io.delayline.model.DurationFormat;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.id.IdSelector;
 import io.delayline.ops.fact.id.IdState;
 import io.delayline.ops.fact.id.IdStateReader;
@@ -17,7 +16,6 @@ import io.delayline.ops.fact.settings.DelayTopicSelector;
 import io.delayline.ops.source.Cluster;
 import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -33,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * @param series for a request by id, the latest series unless it has ended
  */
 record ChangeCandidates(
-    DeploymentClient client,
+    ChangeSources sources,
     IdSelector selector,
-    IdVerdict summary,
+    IdVerdict verdict,
     List<IndexedMessage> active,
     List<IndexedMessage> cancelled,
     Optional<StoredSeries> series) {
@@ -45,14 +43,14 @@ record ChangeCandidates(
    */
   static final int MAX_REPORTED = IdStateReader.MAX_MESSAGES;
 
-  private static final Duration SCAN_TIME = Duration.ofSeconds(20);
-
   /**
+   * Sees the cancels up to the last renewal of the withdrawals.
+   *
    * @param due selects one message or occurrence, to the second; null for all
    */
   static ChangeCandidates find(
-      DeploymentClient client, String topic, String id, @Nullable Instant due) {
-    CancelMode mode = client.config().cancellation().mode();
+      ChangeSources sources, String topic, String id, @Nullable Instant due) {
+    CancelMode mode = sources.config().cancellation().mode();
     if (!mode.acceptsCancels()) {
       throw new ConfigurationException(
           mode == CancelMode.TURNING_ON
@@ -61,10 +59,10 @@ record ChangeCandidates(
               : "Cancellation is off. Set DELAYLINE_CANCEL=on for the replicas, and wait until that"
                   + " deployment is complete.");
     }
-    IdState state = client.ids(SCAN_TIME).readForRequest(IdSelector.meaningsOf(topic, id, due));
+    IdState state = sources.ids().readForRequest(IdSelector.meaningsOf(topic, id, due));
     IdSelector selector = state.selector();
     if (selector.due() == null) {
-      client.ids(Duration.ZERO).requireIndexed(topic);
+      sources.ids().requireIndexed(topic);
     }
     List<IndexedMessage> active = state.active();
     if (selector.due() != null && active.stream().map(IndexedMessage::due).distinct().count() > 1) {
@@ -72,14 +70,21 @@ record ChangeCandidates(
           "Several messages with this id are due in that second. Give the due time to the"
               + " millisecond.");
     }
-    IdVerdict summary = state.verdict(Instant.now());
+    IdVerdict verdict = state.verdict(sources.now());
     return new ChangeCandidates(
-        client,
+        sources,
         selector,
-        summary,
+        verdict,
         active,
         state.cancelled(),
-        state.series().filter(_ -> summary instanceof IdVerdict.SeriesRunning));
+        state.series().filter(_ -> verdict instanceof IdVerdict.SeriesRunning));
+  }
+
+  /** Like {@link #find}, and sees all cancels up to now. No other lookup may be under way. */
+  static ChangeCandidates findNow(
+      ChangeSources sources, String topic, String id, @Nullable Instant due) {
+    sources.withdrawals().renew();
+    return find(sources, topic, id, due);
   }
 
   String topic() {
@@ -92,7 +97,7 @@ record ChangeCandidates(
 
   /** Returns whether a request at this time comes before the message's cancel window. */
   boolean isInTimeFor(IndexedMessage message, Instant requestedAt) {
-    return message.due().isAfter(requestedAt.plus(client.config().cancellation().window()));
+    return message.due().isAfter(requestedAt.plus(sources.config().cancellation().window()));
   }
 
   /** Whether the request names no due time. A single retry is named by its due time. */
@@ -101,15 +106,15 @@ record ChangeCandidates(
   }
 
   boolean latestIsCancelled() {
-    return summary instanceof IdVerdict.Cancelled || summary instanceof IdVerdict.SeriesEnded;
+    return verdict instanceof IdVerdict.Cancelled || verdict instanceof IdVerdict.SeriesEnded;
   }
 
   /** Returns the candidates of a request by due time for this message and its copies. */
   ChangeCandidates only(CancelKey subject) {
     return new ChangeCandidates(
-        client,
+        sources,
         selector,
-        summary,
+        verdict,
         active.stream().filter(each -> each.subject().equals(subject)).toList(),
         cancelled,
         series);
@@ -144,7 +149,7 @@ record ChangeCandidates(
   }
 
   private boolean isChosenByKey(RecordOrigin origin) {
-    Cluster cluster = client.ports().cluster();
+    Cluster cluster = sources.cluster();
     try {
       int partitions = cluster.partitionCount(origin.topic()).orElse(0);
       return partitions == 1
@@ -163,7 +168,7 @@ record ChangeCandidates(
     return withCancelled()
         .findFirst()
         .filter(latest -> latest.origin().topic().equals(delayTopic))
-        .filter(latest -> client.arrivals().writeOrder().includes(latest));
+        .filter(latest -> sources.withdrawals().writeOrder().includes(latest));
   }
 
   private Stream<RecordPosition> withCancelled() {
@@ -188,7 +193,7 @@ record ChangeCandidates(
    * delay topic also determines the dead-letter topic.
    */
   String delayTopic() {
-    var topics = new DelayTopicSelector(client.config());
+    var topics = new DelayTopicSelector(sources.config());
     return active().stream()
         .map(message -> message.position().origin().topic())
         .filter(origin -> topics.allows(origin, topic()))
@@ -198,14 +203,14 @@ record ChangeCandidates(
 
   /** The result if no message can be changed. */
   ChangeResult nothingPending(@Nullable RecordOrigin request) {
-    return switch (summary) {
+    return switch (verdict) {
       case IdVerdict.Cancelled(var message) ->
           ChangeResult.cancelledEarlier(request, message.delayId(), message.due());
       case IdVerdict.CancelledOrMoved(var message, var warning) ->
           ChangeResult.cancelledEarlier(request, message.delayId(), message.due())
               .withNote(warning);
       case IdVerdict.Moved(var from, var to) ->
-          ChangeResult.movedEarlier(request, from, to.id(), Instant.now());
+          ChangeResult.movedEarlier(request, from, to.id(), sources.now());
       case IdVerdict.SeriesEnded(var lastDue) -> ChangeResult.endedEarlier(request, lastDue);
       case IdVerdict.Pending(var message) -> tooLate(message);
       case IdVerdict.PastDue(var message) -> tooLate(message);
@@ -225,13 +230,13 @@ record ChangeCandidates(
         ChangeOutcome.TOO_LATE,
         null,
         "The message's due time %s is past or less than %s away. Nothing was changed."
-            .formatted(message.due(), DurationFormat.of(client.config().cancellation().window())));
+            .formatted(message.due(), DurationFormat.of(sources.config().cancellation().window())));
   }
 
   ChangeResult withGeneratedIdNote(ChangeResult result) {
     return result.outcome() == ChangeOutcome.NOT_FOUND
-            && summary instanceof IdVerdict.Unknown
-            && selector.generatedFrom(client.config().topics().delayTopics()).isPresent()
+            && verdict instanceof IdVerdict.Unknown
+            && selector.generatedFrom(sources.config().topics().delayTopics()).isPresent()
         ? result.withNote(
             "A message without a delay-id is listed by its position. It cannot be cancelled or"
                 + " moved, but 'delayline purge' can drop it.")

@@ -4,17 +4,17 @@ import io.delayline.config.Config;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.base.Deadline;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
-import io.delayline.ops.fact.deadletter.DeadLetters;
-import io.delayline.ops.source.TopicAdmin;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.GroupCommit;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DeferrableRecords;
-import io.delayline.relay.intake.PartitionOffsets;
 import io.delayline.runtime.ConfigurationException;
+import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,8 +31,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param progress receives a short status whenever that changes
  */
 record ChangeRequestSender(
-    DeploymentClient client, Duration timeout, Consumer<String> progress, RequestSpacing spacing) {
+    ChangeSources sources, Duration timeout, Consumer<String> progress, RequestSpacing spacing) {
   private static final long FIRST_PAUSE_MILLIS = 25;
   private static final long MAX_PAUSE_MILLIS = 1_000;
   private static final Duration CLOCK_SKEW_MARGIN = Duration.ofMinutes(2);
@@ -65,6 +63,10 @@ record ChangeRequestSender(
     }
   }
 
+  ChangeRequestSender(ChangeSources sources, Duration timeout, Consumer<String> progress) {
+    this(sources, timeout, progress, new RequestSpacing(sources.host()));
+  }
+
   /** Sends a request unless the relay's own parser rejects it. */
   ChangeResult send(
       ProducerRecord<byte[], byte[]> record,
@@ -72,17 +74,17 @@ record ChangeRequestSender(
       Function<RecordPosition, Optional<ChangeResult>> readResult) {
     var request = new ChangeRequest(record, timestamp, readResult);
     return request
-        .rejectionBy(client.config().recordDecoder())
+        .rejectionBy(sources.config().recordDecoder())
         .orElseGet(() -> await(write(List.of(request))).getFirst());
   }
 
-  /** Throws as {@link DeploymentClient#produce} does. */
+  /** Throws as {@link Cluster#produce} does. */
   List<WrittenRequest> write(List<ChangeRequest> requests) {
     if (requests.isEmpty()) {
       return List.of();
     }
     List<RecordPosition> positions =
-        client.produce(requests.stream().map(ChangeRequest::stamped).toList());
+        sources.cluster().produce(requests.stream().map(ChangeRequest::stamped).toList());
     return IntStream.range(0, requests.size())
         .mapToObj(i -> new WrittenRequest(requests.get(i), positions.get(i)))
         .toList();
@@ -98,15 +100,16 @@ record ChangeRequestSender(
     Runnable onResult = () -> progress.accept(status(requests, decided.incrementAndGet()));
     progress.accept(status(requests, 0));
     List<WrittenRequest> open = new ArrayList<>(requests);
-    Deadline deadline = Deadline.after(timeout);
+    Deadline deadline = sources.deadline(timeout);
     long pause = FIRST_PAUSE_MILLIS;
-    try (TopicAdmin admin = client.topics()) {
+    Sleeper sleeper = sources.host().newSleeper();
+    try {
       do {
-        Thread.sleep(pause);
+        sleeper.sleep(Duration.ofMillis(pause));
         pause = Math.min(pause + pause / 8, MAX_PAUSE_MILLIS);
-        notingFailure(open, () -> poll(open, admin.committed(client.groupId()), onResult));
+        notingFailure(open, () -> poll(open, sources.cluster().commits(), onResult));
         if (open.removeIf(each -> each.result != null)) {
-          deadline = Deadline.after(timeout);
+          deadline = sources.deadline(timeout);
         }
       } while (!open.isEmpty() && !deadline.hasPassed());
     } catch (InterruptedException e) {
@@ -129,7 +132,7 @@ record ChangeRequestSender(
   private static void notingFailure(List<WrittenRequest> requests, Runnable read) {
     try {
       read.run();
-    } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
+    } catch (ConfigurationException | ServiceUnavailableException e) {
       String cause = "Reading the result failed: " + e.getMessage();
       requests.forEach(each -> each.causeOfWait = cause);
     }
@@ -137,28 +140,21 @@ record ChangeRequestSender(
 
   /** A deferred request by id can be applied ahead of a backfill, long before it is committed. */
   private void poll(
-      List<WrittenRequest> open, Map<TopicPartition, PartitionOffsets> commits, Runnable onResult) {
+      List<WrittenRequest> open, Map<SourcePartition, GroupCommit> commits, Runnable onResult) {
     List<WrittenRequest> applied = new ArrayList<>();
     Set<WrittenRequest> settled = new HashSet<>();
     for (WrittenRequest each : open) {
       RecordOrigin origin = each.position.origin();
-      PartitionOffsets committed =
-          commits.getOrDefault(
-              new TopicPartition(origin.topic(), origin.partition()), PartitionOffsets.at(0));
-      boolean isSettled = committed.next() > origin.offset();
-      boolean mayBeApplied = false;
-      if (!isSettled && committed.readAhead() > origin.offset()) {
-        SourceRecord sent = each.request.at(each.position);
+      GroupCommit commit = commits.getOrDefault(SourcePartition.of(origin), GroupCommit.at(0));
+      SourceRecord sent = each.request.at(each.position);
+      boolean isPassed = commit.offsets().readAhead() > origin.offset();
+      if (isPassed && commit.offsets().next() <= origin.offset()) {
         each.causeOfWait = BEHIND_BACKFILL;
-        isSettled =
-            PartitionOffsets.wasReadAhead(sent, committed.readAhead())
-                || committed.settled().contains(sent);
-        mayBeApplied = DeferrableRecords.isRequestById(sent);
       }
-      if (isSettled) {
+      if (commit.hasSettled(sent)) {
         settled.add(each);
       }
-      if (isSettled || mayBeApplied) {
+      if (settled.contains(each) || (isPassed && DeferrableRecords.isRequestById(sent))) {
         applied.add(each);
       }
     }
@@ -170,7 +166,7 @@ record ChangeRequestSender(
   private void readResults(
       List<WrittenRequest> applied, Set<WrittenRequest> settled, Runnable onResult) {
     Map<String, DeadLetterMetadata> letters = deadLettersOf(applied);
-    client.renewMarkerSnapshot();
+    sources.withdrawals().renew();
     ConcurrentReads.forEach(
         applied,
         each ->
@@ -194,11 +190,13 @@ record ChangeRequestSender(
         requests.stream()
             .map(each -> each.position.timestamp().minus(CLOCK_SKEW_MARGIN))
             .min(Comparator.naturalOrder());
-    return new DeadLetters(client.ports().cluster(), client::deadLetterTopics)
-        .list(scan -> scan.since(since), letter -> origins.contains(letter.origin())).all().stream()
-            .collect(
-                Collectors.toMap(
-                    DeadLetterMetadata::origin, letter -> letter, (first, _) -> first));
+    return sources
+        .deadLetters()
+        .list(scan -> scan.since(since), letter -> origins.contains(letter.origin()))
+        .all()
+        .stream()
+        .collect(
+            Collectors.toMap(DeadLetterMetadata::origin, letter -> letter, (first, _) -> first));
   }
 
   private static ChangeResult rejected(WrittenRequest request, DeadLetterMetadata letter) {
@@ -219,7 +217,7 @@ record ChangeRequestSender(
   }
 
   private String guarantee() {
-    Config config = client.config();
+    Config config = sources.config();
     return config.cancellation().waitsForIntake()
         ? " A message that is due at least %s after the request waits for it%s."
             .formatted(

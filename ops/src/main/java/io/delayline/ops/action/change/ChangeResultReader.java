@@ -10,12 +10,9 @@ import io.delayline.model.ApplicationId;
 import io.delayline.model.MessageId;
 import io.delayline.ops.action.change.ChangeResult.AffectedMessage;
 import io.delayline.ops.base.ConcurrentReads;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.id.IdVerdict;
-import io.delayline.ops.fact.series.SeriesQuery;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -49,11 +46,9 @@ record ChangeResultReader(ChangeCandidates before, Optional<IndexedMessage> copi
                   ? missed(request, movedTo)
                   : result);
     }
-    DeploymentClient client = before.client();
+    ChangeSources sources = before.sources();
     List<IndexedMessage> indexed =
-        client
-            .ids(Duration.ZERO)
-            .latest(new IndexKey(before.topic(), new ApplicationId(before.id())));
+        sources.ids().latest(new IndexKey(before.topic(), new ApplicationId(before.id())));
     // A series is stopped in its index entry and not by a marker.
     List<IndexedMessage> messages = indexed.stream().filter(message -> !message.series()).toList();
     Optional<ChangeResult> result = ofMessages(messages, request, upTo, movedTo);
@@ -63,8 +58,8 @@ record ChangeResultReader(ChangeCandidates before, Optional<IndexedMessage> copi
         ? result.flatMap(others ->
             SeriesStopResult.of(
                 request,
-                client.arrivals().writeOrder(),
-                SeriesQuery.of(client).definitions(before.topic(), before.id()),
+                sources.withdrawals().writeOrder(),
+                sources.ids().series().definitions(before.topic(), before.id()),
                 others))
         : result;
   }
@@ -81,16 +76,16 @@ record ChangeResultReader(ChangeCandidates before, Optional<IndexedMessage> copi
   /** Returns what a request by due time names; empty if the target has no id index. */
   Optional<DueTimeMatch> match(
       CancelKey subject, RecordPosition request, @Nullable Instant movedTo) {
-    DeploymentClient client = before.client();
-    if (!client.ids(Duration.ZERO).isIndexed(subject.topic())) {
+    ChangeSources sources = before.sources();
+    if (!sources.ids().isIndexed(subject.topic())) {
       return Optional.empty();
     }
     Optional<MessageId> replacement =
         Optional.ofNullable(movedTo).map(due -> new MessageId(subject.id().delayId(), due));
     var reader =
         new DueTimeReader(
-            client.table().idIndex(),
-            client.arrivals().writeOrder(),
+            sources.stores().idIndex(),
+            sources.withdrawals().writeOrder(),
             new CancelRequest(subject, request, replacement, true, true));
     return Optional.of(DueTimeMatch.of(reader, reader.read()));
   }
@@ -107,7 +102,7 @@ record ChangeResultReader(ChangeCandidates before, Optional<IndexedMessage> copi
       RecordPosition request, Predicate<ApplicationId> mayHaveNewMessages) {
     boolean areAllKnown =
         before.byId()
-            && before.summary() instanceof IdVerdict.Pending
+            && before.verdict() instanceof IdVerdict.Pending
             && before.active().size() + before.cancelled().size() < ChangeCandidates.MAX_REPORTED
             && !mayHaveNewMessages.test(before.selector().application());
     return areAllKnown
@@ -120,17 +115,17 @@ record ChangeResultReader(ChangeCandidates before, Optional<IndexedMessage> copi
       RecordPosition request,
       RecordPosition upTo,
       @Nullable Instant movedTo) {
-    DeploymentClient client = before.client();
-    WriteOrder order = client.arrivals().writeOrder();
+    ChangeSources sources = before.sources();
+    WriteOrder order = sources.withdrawals().writeOrder();
     List<IndexedMessage> covered =
         latest.stream()
             .filter(message ->
                 order.isAfter(upTo, message.position()) && !before.cancelled().contains(message))
             .toList();
-    long closedBefore = client.cancelWatermark(before.topic());
+    long closedBefore = sources.withdrawals().cancelWatermark(before.topic());
 
     Iterator<Boolean> cancelled =
-        ConcurrentReads.map(covered, client.arrivals()::hasCancel).iterator();
+        ConcurrentReads.map(covered, sources.withdrawals()::hasCancel).iterator();
 
     List<AffectedMessage> affected = new ArrayList<>();
     for (IndexedMessage message : covered) {

@@ -1,66 +1,55 @@
 package io.delayline.ops.action.change;
 
-import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
-import io.delayline.adapter.kafka.admin.ConsumerGroupLag.PartitionLag;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.source.TopicScanner;
+import io.delayline.ops.fact.id.IdRecords;
+import io.delayline.ops.fact.topic.GroupOffsets;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
 
 /**
  * Finds the ids of the messages that the replicas may have indexed while a list was looked up. One
  * scan of the delay topics thus saves a second read of the index for all other ids.
  */
 final class ConcurrentWrites {
-  private static final Duration KAFKA_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration SCAN_TIME = Duration.ofSeconds(5);
   private static final int MAX_IDS = 100_000;
 
-  private final DeploymentClient client;
-  private final List<PartitionLag> start;
+  private final IdRecords records;
+  private final Optional<GroupOffsets> start;
   private final Set<ApplicationId> ids = new HashSet<>();
   private volatile boolean isComplete;
 
   /** Notes the committed offsets, so call it before the first lookup. */
-  ConcurrentWrites(DeploymentClient client) {
-    this.client = client;
-    this.start = offsets(client);
+  ConcurrentWrites(IdRecords records) {
+    this.records = records;
+    this.start = offsets(records);
   }
 
-  private static List<PartitionLag> offsets(DeploymentClient client) {
+  private static Optional<GroupOffsets> offsets(IdRecords records) {
     try {
-      return ConsumerGroupLag.of(
-          client.kafka(), client.groupId(), client.config().topics().delayTopics(), KAFKA_TIMEOUT);
+      return Optional.of(GroupOffsets.read(records.cluster(), records.all().topics()));
     } catch (ServiceUnavailableException _) {
-      return List.of();
+      return Optional.empty();
     }
   }
 
   /** Reads the records since the noted offsets, so call it after the last request is written. */
   void scan() {
-    Map<TopicPartition, Long> from = new HashMap<>();
-    start.forEach(each ->
-        from.put(new TopicPartition(each.topic(), each.partition()), each.end() - each.lag()));
-    try (var consumer = OperatorClients.consumer(client.kafka())) {
+    try {
       isComplete =
-          !start.isEmpty()
-              && client.config().topics().delayTopics().stream()
-                  .allMatch(topic ->
-                      new TopicScanner(consumer, topic).readFrom(from, SCAN_TIME, this::note));
-    } catch (ConfigurationException | ServiceUnavailableException | KafkaException _) {
+          start.isPresent()
+              && records.scan(
+                  _ -> true,
+                  records.all().from(start.get().unreadFrom()).within(SCAN_TIME),
+                  this::note);
+    } catch (ConfigurationException | ServiceUnavailableException _) {
       isComplete = false;
     }
   }

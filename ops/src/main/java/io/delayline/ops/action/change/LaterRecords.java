@@ -1,30 +1,21 @@
 package io.delayline.ops.action.change;
 
-import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
-import io.delayline.adapter.kafka.admin.ConsumerGroupLag.PartitionLag;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
-import io.delayline.model.ApplicationId;
+import io.delayline.model.CallRefusedException;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.fact.deadletter.RejectedRecord;
-import io.delayline.ops.source.TopicScanner;
-import io.delayline.ops.source.TopicScanner.ScanLimit;
+import io.delayline.ops.fact.id.IdRecords;
+import io.delayline.ops.fact.id.IdStateReader;
+import io.delayline.ops.source.Scan;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.relay.headers.DecodedRecord;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.AuthorizationException;
 
 /**
  * What the delay topics hold for an id after one of its messages. The table shows such a record
@@ -32,11 +23,11 @@ import org.apache.kafka.common.errors.AuthorizationException;
  * of a reschedule is not found.
  */
 final class LaterRecords {
-  private static final ScanLimit RECENT = new ScanLimit(10_000, Duration.ofSeconds(3));
+  private static final int RECENT_OFFSETS = 10_000;
+  private static final Duration RECENT_SCAN_TIME = Duration.ofSeconds(3);
   private static final Duration LAG_SCAN_TIME = Duration.ofSeconds(30);
-  private static final Duration KAFKA_TIMEOUT = Duration.ofSeconds(10);
 
-  private final DeploymentClient client;
+  private final IdRecords records;
   private final IndexKey key;
   private final IndexedMessage latest;
   private final IndexedMessage moved;
@@ -46,12 +37,12 @@ final class LaterRecords {
   private Optional<RecordOrigin> unprocessedRequest = Optional.empty();
 
   private LaterRecords(
-      DeploymentClient client, IndexKey key, IndexedMessage latest, IndexedMessage moved) {
-    this.client = client;
+      IdStateReader ids, IndexKey key, IndexedMessage latest, IndexedMessage moved) {
+    this.records = ids.records();
     this.key = key;
     this.latest = latest;
     this.moved = moved;
-    this.order = client.arrivals().writeOrder();
+    this.order = ids.withdrawals().writeOrder();
   }
 
   /**
@@ -61,16 +52,9 @@ final class LaterRecords {
    * @param moved the message that is copied
    */
   static LaterRecords after(
-      IndexedMessage latest, IndexedMessage moved, IndexKey key, DeploymentClient client) {
-    var later = new LaterRecords(client, key, latest, moved);
-    try {
-      if (!client.scanDelayTopics(latest.position().timestamp(), RECENT, later::note)) {
-        later.mayExist = true;
-      }
-      later.searchLag();
-    } catch (AuthorizationException e) {
-      later.mayExist = true;
-    }
+      IndexedMessage latest, IndexedMessage moved, IndexKey key, IdStateReader ids) {
+    var later = new LaterRecords(ids, key, latest, moved);
+    later.search();
     return later;
   }
 
@@ -92,51 +76,33 @@ final class LaterRecords {
     return isLagTooLong;
   }
 
-  /** Also reads open transactions, which can hold a request or hide one. */
-  private void searchLag() {
-    List<PartitionLag> offsets =
-        ConsumerGroupLag.of(
-            client.kafka(),
-            client.groupId(),
-            client.config().topics().delayTopics(),
-            KAFKA_TIMEOUT);
-    Map<TopicPartition, Long> from = new HashMap<>();
-    offsets.forEach(each ->
-        from.put(new TopicPartition(each.topic(), each.partition()), each.end() - each.lag()));
-    List<String> lagging =
-        offsets.stream()
-            .filter(each -> each.lag() > 0)
-            .map(PartitionLag::topic)
-            .distinct()
-            .toList();
-    for (String topic : lagging) {
-      try (var consumer = OperatorClients.uncommittedConsumer(client.kafka())) {
-        if (!new TopicScanner(consumer, topic).readFrom(from, LAG_SCAN_TIME, this::noteUnread)) {
-          isLagTooLong = unprocessedRequest.isEmpty();
-          return;
-        }
-      }
+  private void search() {
+    Scan recent =
+        records
+            .all()
+            .since(latest.position().timestamp())
+            .newest(RECENT_OFFSETS)
+            .within(RECENT_SCAN_TIME);
+    try {
+      mayExist = !records.scan(key::equals, recent, record -> !follows(record, latest));
+    } catch (CallRefusedException _) {
+      mayExist = true;
+      return;
     }
-  }
-
-  private void note(SourceRecord record) {
-    mayExist |= follows(record, latest);
+    boolean isComplete = records.scanUnread(key::equals, LAG_SCAN_TIME, this::noteUnread);
+    isLagTooLong = !isComplete && unprocessedRequest.isEmpty();
   }
 
   private boolean noteUnread(SourceRecord record) {
-    note(record);
-    if (follows(record, moved) && cancels(client.decode(record), moved, key)) {
+    mayExist |= follows(record, latest);
+    if (follows(record, moved) && cancels(records.decode(record), moved, key)) {
       unprocessedRequest = Optional.of(record.origin());
     }
     return unprocessedRequest.isEmpty();
   }
 
   private boolean follows(SourceRecord record, IndexedMessage message) {
-    // The cancel of a retry by its due time has the retry's id in its header.
-    var ownKey = new IndexKey(key.topic(), new ApplicationId(message.subject().id().delayId()));
-    return order.isAfter(RecordPosition.of(record), message.position())
-        && (RejectedRecord.hasKey(record, key)
-            || (!ownKey.equals(key) && RejectedRecord.hasKey(record, ownKey)));
+    return order.isAfter(RecordPosition.of(record), message.position());
   }
 
   private static boolean cancels(DecodedRecord record, IndexedMessage message, IndexKey key) {

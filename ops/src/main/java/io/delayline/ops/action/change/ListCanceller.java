@@ -14,21 +14,40 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 
 /**
  * Cancels each id of a list as {@link MessageCanceller} does. It writes all requests before it
  * waits for a result, so that lag in the replicas makes no request late.
  */
-record ListCanceller(ChangeRequestSender sender, String topic) {
+public final class ListCanceller {
   /** The number of ids that are looked up before their requests are written. */
   private static final int BATCH_SIZE = 1_000;
 
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
-  ListCancelResult cancel(InputStream input, boolean dryRun) {
-    if (!sender.client().ids(Duration.ZERO).isIndexed(topic)) {
+  private final ChangeRequestSender sender;
+  private final String topic;
+
+  /**
+   * @param sources should share their reads of markers, and outlast an outage
+   * @param timeout how long to wait for the next result
+   * @param progress receives a short status whenever that changes
+   */
+  public ListCanceller(
+      ChangeSources sources, String topic, Duration timeout, Consumer<String> progress) {
+    this.sender = new ChangeRequestSender(sources, timeout, progress);
+    this.topic = topic;
+  }
+
+  /**
+   * Cancels every id of the input, which has one on each line.
+   *
+   * @throws IllegalArgumentException if a line is bad; nothing is cancelled then
+   */
+  public ListCancelResult cancel(InputStream input, boolean dryRun) {
+    if (!sender.sources().ids().isIndexed(topic)) {
       throw new IllegalArgumentException(
           "A list needs the id index, which is off for the target %s. Cancel each message with --id and --due, or use 'delayline purge'."
               .formatted(PrintableText.quoted(topic)));
@@ -38,9 +57,9 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
     if (!dryRun) {
       sender.spacing().separateAll();
     }
-    sender.client().renewMarkerSnapshot();
+    sender.sources().withdrawals().renew();
 
-    var writes = new ConcurrentWrites(sender.client());
+    var writes = new ConcurrentWrites(sender.sources().ids().records());
     List<CancelPlan> plans = new ArrayList<>();
     List<WrittenRequest> written = new ArrayList<>();
     for (List<String> ids :
@@ -67,17 +86,13 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
     }
     List<String> warnings = new ArrayList<>(list.warnings());
     if (results.stream().allMatch(each -> each.result().isUnknown())) {
-      warnings.addAll(TypingMistakes.in(sender.client().ports().cluster(), topic, ""));
+      warnings.addAll(TypingMistakes.in(sender.sources().cluster(), topic, ""));
     }
     return new ListCancelResult(topic, dryRun, list.duplicates(), warnings, results);
   }
 
   private boolean isKnown(String id) {
-    return sender
-        .client()
-        .ids(Duration.ZERO)
-        .read(IdSelector.meaningsOf(topic, id, null))
-        .isKnown();
+    return sender.sources().ids().read(IdSelector.meaningsOf(topic, id, null)).isKnown();
   }
 
   private CancelPlan plan(String id, boolean dryRun, ConcurrentWrites writes) {
@@ -98,15 +113,15 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
    * the table.
    */
   private ChangeCandidates find(String id) {
-    Deadline deadline = Deadline.after(sender.timeout());
+    Deadline deadline = sender.sources().deadline(sender.timeout());
     while (true) {
       try {
-        return ChangeCandidates.find(sender.client(), topic, id, null);
+        return ChangeCandidates.find(sender.sources(), topic, id, null);
       } catch (ServiceUnavailableException e) {
         if (deadline.hasPassed() || Thread.currentThread().isInterrupted()) {
           throw e;
         }
-        LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+        sender.sources().deadline(RETRY_PAUSE).await();
       }
     }
   }
@@ -116,10 +131,10 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
     if (found.series().isPresent()) {
       return ChangeResult.of(ChangeOutcome.STOPPED, null, "The series would be stopped.");
     }
-    if (!(found.summary() instanceof IdVerdict.Pending)) {
+    if (!(found.verdict() instanceof IdVerdict.Pending)) {
       return found.nothingPending(null);
     }
-    Instant now = Instant.now();
+    Instant now = sender.sources().now();
     return found.active().stream()
             .filter(message -> message.due().isAfter(now))
             .allMatch(message -> message.canBeCancelled() && found.isInTimeFor(message, now))

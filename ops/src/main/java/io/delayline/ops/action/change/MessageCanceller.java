@@ -1,15 +1,18 @@
 package io.delayline.ops.action.change;
 
 import io.delayline.client.DelayedRecordFactory;
+import io.delayline.config.Config;
 import io.delayline.feature.requests.check.CancelledMessages;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.series.DueTimeMatch;
+import io.delayline.feature.tier.SliceSchedule;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.MessageId;
 import io.delayline.ops.action.OperatorRecords;
 import io.delayline.ops.action.change.ChangeResult.AffectedMessage;
 import io.delayline.ops.fact.id.IdVerdict;
+import io.delayline.ops.fact.stored.PromotionProgress;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.Comparator;
@@ -27,7 +30,7 @@ record MessageCanceller(ChangeRequestSender sender) {
         sender
             .spacing()
             .lookUp(
-                () -> ChangeCandidates.find(sender.client(), topic, id, due),
+                () -> ChangeCandidates.findNow(sender.sources(), topic, id, due),
                 each -> !each.isBoundToOnePartition());
     CancelPlan plan = plan(found, _ -> true);
     return plan.resultFrom(sender.await(sender.write(plan.requests())).iterator());
@@ -42,7 +45,7 @@ record MessageCanceller(ChangeRequestSender sender) {
   CancelPlan plan(ChangeCandidates found, Predicate<ApplicationId> mayHaveNewMessages) {
     CancelPlan plan = uncheckedPlan(found, mayHaveNewMessages);
     return plan.requests().stream()
-        .flatMap(request -> request.rejectionBy(sender.client().config().recordDecoder()).stream())
+        .flatMap(request -> request.rejectionBy(sender.sources().config().recordDecoder()).stream())
         .findFirst()
         .map(CancelPlan::withoutRequest)
         .orElse(plan);
@@ -57,8 +60,8 @@ record MessageCanceller(ChangeRequestSender sender) {
           List.of(request(records.cancel(topic, null, found.id()), found, mayHaveNewMessages)),
           results -> found.withGeneratedIdNote(results.getFirst()));
     }
-    if (found.summary() instanceof IdVerdict.Pending
-        || found.summary() instanceof IdVerdict.PastDue) {
+    if (found.verdict() instanceof IdVerdict.Pending
+        || found.verdict() instanceof IdVerdict.PastDue) {
       return cancelByDueTimes(found, records);
     }
     MessageId unseen = found.selector().messageId().orElse(null);
@@ -69,10 +72,10 @@ record MessageCanceller(ChangeRequestSender sender) {
     var cancel =
         new ChangeRequest(
             records.cancel(topic, null, unseen.delayId(), unseen.due()),
-            Instant.now(),
+            sender.sources().now(),
             request ->
                 Optional.of(
-                    found.summary() instanceof IdVerdict.Moved
+                    found.verdict() instanceof IdVerdict.Moved
                         ? found.nothingPending(request.origin())
                         : ofUnseen(found, new CancelKey(topic, unseen), request)));
     return new CancelPlan(List.of(cancel), List::getFirst);
@@ -83,7 +86,7 @@ record MessageCanceller(ChangeRequestSender sender) {
    * number.
    */
   private CancelPlan cancelByDueTimes(ChangeCandidates found, DelayedRecordFactory records) {
-    Instant now = Instant.now();
+    Instant now = sender.sources().now();
     IndexedMessage latest = found.active().getFirst();
     List<CancelKey> pending =
         found.active().stream()
@@ -109,32 +112,33 @@ record MessageCanceller(ChangeRequestSender sender) {
         });
   }
 
-  private static ChangeRequest request(
+  private ChangeRequest request(
       ProducerRecord<byte[], byte[]> cancel,
       ChangeCandidates found,
       Predicate<ApplicationId> mayHaveNewMessages) {
     return new ChangeRequest(
         found.inSamePartition(cancel),
-        found.requestTimestamp(Instant.now()),
+        found.requestTimestamp(sender.sources().now()),
         request -> new ChangeResultReader(found).readCancel(request, mayHaveNewMessages));
   }
 
   /** Whether a message that is not in the table may have been promoted to SQS. */
   private boolean mayBeQueued(Instant due) {
+    ChangeSources sources = sender.sources();
+    Config config = sources.config();
     long rowSecond =
-        sender
-            .client()
-            .slices()
-            .map(slices -> slices.schedule().windowOf(due))
-            .orElse(due.getEpochSecond());
-    return sender.client().progress().stream()
+        config.tier().bucket().isPresent()
+            ? new SliceSchedule(config.shortDelay().limits(), sources.ids().wall()).windowOf(due)
+            : due.getEpochSecond();
+    return PromotionProgress.read(sources.ids().table().checkpoints(), config, sources.now())
+        .stream()
         .anyMatch(progress -> rowSecond < progress.snapshot().frontier().second());
   }
 
   /** Returns the result for a message that the lookup did not find, perhaps as it was unread. */
   private ChangeResult ofUnseen(ChangeCandidates found, CancelKey subject, RecordPosition request) {
     Instant due = subject.id().due();
-    CancelledMessages cancels = sender.client().arrivals().markers().cancelsOf(subject);
+    CancelledMessages cancels = sender.sources().withdrawals().markers().cancelsOf(subject);
     // The marker of a late request has an earlier timestamp, so it does not cover the request.
     boolean isInEffect =
         cancels.contains(request)

@@ -15,6 +15,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.action.OperatorRecords;
 import io.delayline.ops.fact.id.MessageContentReader;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.UpToParameter;
 import io.delayline.runtime.ConfigurationException;
@@ -64,7 +65,7 @@ record MessageRescheduler(ChangeRequestSender sender) {
       return SERIES_NOT_MOVED;
     }
 
-    Instant now = Instant.now();
+    Instant now = sender.sources().now();
     List<IndexedMessage> movable =
         found.active().stream().filter(message -> found.isInTimeFor(message, now)).toList();
     // It is too late to cancel, so a replacement would be delivered in addition to the original.
@@ -86,7 +87,7 @@ record MessageRescheduler(ChangeRequestSender sender) {
       return ChangeResult.of(
           ChangeOutcome.TOO_LATE, null, ChangeResult.LATE_TIMESTAMP + " Nothing was changed.");
     }
-    var contents = new MessageContentReader(sender.client().ids(Duration.ZERO));
+    var contents = new MessageContentReader(sender.sources().ids());
     Optional<DelayedMessage> original = contents.read(pending);
     if (original.isEmpty()) {
       return NO_CONTENT;
@@ -123,17 +124,16 @@ record MessageRescheduler(ChangeRequestSender sender) {
 
   /** A message that was just sent is found only once a replica has stored it. */
   private ChangeCandidates find(String topic, String id, @Nullable Instant due) {
-    ChangeCandidates found = ChangeCandidates.find(sender.client(), topic, id, due);
+    ChangeCandidates found = ChangeCandidates.findNow(sender.sources(), topic, id, due);
     if (!found.active().isEmpty() || found.series().isPresent()) {
       return found;
     }
     try {
-      var _ =
-          sender.client().ports().intakeWait().await(PATIENCE, sender.timeout(), sender.progress());
+      var _ = sender.sources().intake().await(PATIENCE, sender.timeout(), sender.progress());
     } catch (ConfigurationException | ServiceUnavailableException _) {
       return found; // The result names the lag as a possible cause.
     }
-    return ChangeCandidates.find(sender.client(), topic, id, due);
+    return ChangeCandidates.findNow(sender.sources(), topic, id, due);
   }
 
   /**
@@ -142,19 +142,20 @@ record MessageRescheduler(ChangeRequestSender sender) {
    */
   private ChangeResult replace(
       ChangeCandidates found, IndexedMessage pending, DelayedMessage original, Instant movedTo) {
-    Instant searchedAt = Instant.now();
+    Instant searchedAt = sender.sources().now();
     IndexedMessage latest = found.active().getFirst();
     // The relay's parser rejects the request for a message with a generated id.
     ApplicationId id = ApplicationId.of(original.source()).orElse(found.selector().application());
     var later =
-        LaterRecords.after(latest, pending, new IndexKey(found.topic(), id), sender.client());
+        LaterRecords.after(
+            latest, pending, new IndexKey(found.topic(), id), sender.sources().ids());
     Optional<String> refusal = refusal(found.topic(), pending, later);
     if (refusal.isPresent()) {
       return ChangeResult.of(ChangeOutcome.REJECTED, null, refusal.get());
     }
     // A copy sent through another delay topic would bypass the allow-list of the original's topic.
     String origin = original.source().origin().topic();
-    boolean isConsumed = sender.client().config().topics().delayTopics().contains(origin);
+    boolean isConsumed = sender.sources().config().topics().delayTopics().contains(origin);
     var records = OperatorRecords.forDelayTopic(isConsumed ? origin : found.delayTopic());
     Schedule schedule = Schedule.at(movedTo).withId(id.text());
     ProducerRecord<byte[], byte[]> record =
@@ -188,11 +189,13 @@ record MessageRescheduler(ChangeRequestSender sender) {
           "The consumer lag is too long to search for a cancel of the message, so nothing was"
               + " changed. Try again when the lag has passed.");
     }
-    if (sender.client().arrivals().isCancelled(pending)) {
+    Withdrawals withdrawals = sender.sources().withdrawals();
+    withdrawals.renew();
+    if (withdrawals.isCancelled(pending)) {
       return Optional.of("The message has just been cancelled or replaced. Nothing was changed.");
     }
     Instant written = pending.position().timestamp();
-    if (sender.client().table().purges().read().find(topic, written, pending.due()).isPresent()) {
+    if (sender.sources().stores().purges().read().find(topic, written, pending.due()).isPresent()) {
       return Optional.of(
           "The message is purged, but its copy would be delivered, so nothing was changed. Undo the"
               + " purge first, or send the message again.");

@@ -2,6 +2,7 @@ package io.delayline.ops.action.change;
 
 import io.delayline.ops.base.Deadline;
 import io.delayline.order.WriteOrder;
+import io.delayline.runtime.Host;
 import java.time.Duration;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -14,8 +15,14 @@ import java.util.function.Supplier;
 final class RequestSpacing {
   private static final Duration SEPARATION = WriteOrder.UNKNOWN_WITHIN.plusMillis(20);
 
-  private final Deadline afterEarlierRecords = Deadline.after(SEPARATION);
+  private final Host host;
+  private final Deadline afterEarlierRecords;
   private boolean mayCrossPartitions;
+
+  RequestSpacing(Host host) {
+    this.host = host;
+    this.afterEarlierRecords = Deadline.after(SEPARATION, host);
+  }
 
   /** Returns the candidates for a request. After a wait, the lookup may also find a new message. */
   ChangeCandidates lookUp(
@@ -38,6 +45,6 @@ final class RequestSpacing {
 
   /** Call it once the requests are written. The command must not end before the result. */
   Deadline beforeLaterRecords() {
-    return Deadline.after(mayCrossPartitions ? SEPARATION : Duration.ZERO);
+    return Deadline.after(mayCrossPartitions ? SEPARATION : Duration.ZERO, host);
   }
 }

@@ -9,7 +9,6 @@ import io.delayline.ops.fact.series.StoredSeries;
 import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
@@ -19,15 +18,15 @@ import java.util.Optional;
 record SeriesCanceller(ChangeRequestSender sender) {
 
   ChangeResult stop(String topic, String id) {
-    StoredSeries series = sender.client().ids(Duration.ZERO).latestSeries(topic, id).orElse(null);
+    StoredSeries series = sender.sources().ids().latestSeries(topic, id).orElse(null);
     if (series == null) {
       return ChangeResult.of(ChangeOutcome.NOT_FOUND, null, SeriesQuery.NOT_FOUND);
     }
-    if (!series.isStoppable(Instant.now())) {
+    if (!series.isStoppable(sender.sources().now())) {
       return ChangeResult.endedEarlier(null, series.lastDue());
     }
-    if (sender.client().ids(Duration.ZERO).isIndexed(topic)
-        && sender.client().config().cancellation().mode().acceptsCancels()) {
+    if (sender.sources().ids().isIndexed(topic)
+        && sender.sources().config().cancellation().mode().acceptsCancels()) {
       ChangeResult result =
           new MessageCanceller(sender)
               .cancel(topic, series.state().definition().key().delayId(), null);
@@ -43,10 +42,10 @@ record SeriesCanceller(ChangeRequestSender sender) {
    * have and producers do not.
    */
   private ChangeResult stopInTable(StoredSeries series) {
-    SeriesStore table = sender.client().table().idIndex();
+    SeriesStore table = sender.sources().stores().idIndex();
     IndexEntry definition = series.state().definition();
-    Duration ttlGrace = sender.client().config().parking().ttlGrace();
-    Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    Duration ttlGrace = sender.sources().config().parking().ttlGrace();
+    Instant now = sender.sources().now().truncatedTo(ChronoUnit.MILLIS);
     Instant endsAt = Collections.max(List.of(now, series.position().timestamp().plusMillis(1)));
     // No Kafka record exists for this stop, so its entry uses the origin of the definition.
     var position = new RecordPosition(endsAt, series.position().origin());
@@ -54,7 +53,7 @@ record SeriesCanceller(ChangeRequestSender sender) {
         new IndexEntry(definition.key(), definition.kind(), position, Optional.empty()),
         endsAt.plus(ttlGrace));
     Instant claimed =
-        SeriesStopper.of(table, InstantSource.system(), ttlGrace)
+        SeriesStopper.of(table, sender.sources().ids().wall(), ttlGrace)
             .stopUpTo(definition, endsAt, IndexOrder.BY_TIMESTAMP);
     return ChangeResult.stopped(null, List.of(), Collections.max(List.of(claimed, endsAt)))
         .withNote(
