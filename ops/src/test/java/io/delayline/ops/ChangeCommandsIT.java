@@ -18,9 +18,9 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.terminal.TerminalText;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.query.backlog.BacklogQuery;
-import io.delayline.ops.query.backlog.DueHistogram;
+import io.delayline.ops.query.pending.DueHistogram;
 import io.delayline.ops.source.table.TableMaintenance;
+import io.delayline.ops.wiring.PendingWiring;
 import io.delayline.testkit.PromotedSite;
 import java.time.Duration;
 import java.time.Instant;
@@ -383,7 +383,7 @@ class ChangeCommandsIT {
           .atMost(TIMEOUT)
           .untilAsserted(() ->
               assertThat(
-                      new BacklogQuery(client)
+                      PendingWiring.backlog(client.ports())
                           .histogram(due, due.plusMillis(1), Duration.ofMinutes(1))
                           .buckets())
                   .extracting(DueHistogram.DueBucket::records, DueHistogram.DueBucket::cancelled)

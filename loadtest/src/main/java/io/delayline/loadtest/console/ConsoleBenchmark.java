@@ -12,7 +12,7 @@ import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.console.ConsoleOptions;
 import io.delayline.ops.console.ConsoleServer;
-import io.delayline.ops.query.backlog.BacklogQuery;
+import io.delayline.ops.wiring.PendingWiring;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.Counter;
 import java.io.IOException;
@@ -97,7 +97,8 @@ public final class ConsoleBenchmark implements Callable<Integer> {
           .atMost(LOAD_TIMEOUT)
           .pollInterval(Duration.ofSeconds(2))
           .until(() ->
-              new BacklogQuery(client).laggingPartitions().isEmpty() && counted(client) >= parked);
+              PendingWiring.backlog(client.ports()).laggingPartitions().isEmpty()
+                  && counted(client) >= parked);
     }
   }
 

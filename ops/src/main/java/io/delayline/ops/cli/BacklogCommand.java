@@ -3,11 +3,10 @@ package io.delayline.ops.cli;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.cli.text.BacklogText;
-import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.query.backlog.BacklogQuery;
-import io.delayline.ops.query.backlog.BacklogReport;
 import io.delayline.ops.query.overview.QueueDepthReader;
-import java.time.Instant;
+import io.delayline.ops.query.pending.BacklogReport;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.PendingWiring;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,9 +45,10 @@ public final class BacklogCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try (var _ = ProgressReporter.start("Reading the backlog");
-        DeploymentClient client = connection.createClient()) {
-      var queue = QueueDepthReader.startLatenessCheck(client.config());
-      BacklogReport report = new BacklogQuery(client).report(Instant.now(), queue::join);
+        InstallationPorts ports = connection.open()) {
+      var queue = QueueDepthReader.startLatenessCheck(ports.own().config());
+      BacklogReport report =
+          PendingWiring.backlog(ports).report(ports.wall().instant(), queue::join);
       output.print(report, BacklogText.lines(report, listPartitions));
       if (report.lagError() != null) {
         throw new ServiceUnavailableException(report.lagError());

@@ -6,6 +6,8 @@ import io.delayline.ops.base.terminal.TerminalText;
 import io.delayline.ops.cli.text.PendingText;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.query.pending.MessageExport;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.PendingWiring;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,9 +40,10 @@ public final class ExportCommand implements Callable<Integer> {
     try (var progress = ProgressReporter.start("Exporting");
         DeploymentClient client = connection.createClient();
         var out = new StandardOutput()) {
+      InstallationPorts ports = client.ports();
       result =
-          MessageExport.run(
-              client, selection.topic(), selection.key(), out::println, progress::update);
+          PendingWiring.export(ports, out::println)
+              .run(selection.topic(), selection.key(), progress::update);
       if (result.messages() + result.series() == 0) {
         TopicWarning.printIfMistyped(client, selection.topic());
       }

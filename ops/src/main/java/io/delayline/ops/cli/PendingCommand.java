@@ -9,10 +9,10 @@ import io.delayline.ops.base.terminal.StandardOutput;
 import io.delayline.ops.base.terminal.TerminalText;
 import io.delayline.ops.cli.text.PendingText;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.query.backlog.BacklogQuery;
 import io.delayline.ops.query.pending.PendingFilter;
 import io.delayline.ops.query.pending.PendingPage;
-import io.delayline.ops.query.pending.PendingQuery;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.PendingWiring;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Callable;
@@ -92,18 +92,13 @@ public final class PendingCommand implements Callable<Integer> {
             selection.key());
     try (var progress = ProgressReporter.start("Listing pending messages");
         DeploymentClient client = connection.createClient()) {
-      client.outlastOutages();
+      InstallationPorts ports = client.ports();
+
       PendingPage page;
       try (var out = new StandardOutput()) {
         page =
-            new PendingQuery(client)
-                .stream(
-                    filter,
-                    after,
-                    limit,
-                    showPayload,
-                    each -> show(each, now, out),
-                    progress::update);
+            PendingWiring.query(ports).stream(
+                filter, after, limit, showPayload, each -> show(each, now, out), progress::update);
         if (output.isJson()) {
           ObjectNode others = QueryJson.MAPPER.<ObjectNode>valueToTree(page).without("messages");
           out.println((shown == 0 ? JSON_START : "") + "]," + QueryJson.line(others).substring(1));
@@ -113,7 +108,7 @@ public final class PendingCommand implements Callable<Integer> {
         TopicWarning.printIfMistyped(client, selection.topic());
       }
       if (!output.isJson()) {
-        boolean hasLater = to == null && new BacklogQuery(client).hasRecordsAfter(page.to());
+        boolean hasLater = to == null && PendingWiring.backlog(ports).hasRecordsAfter(page.to());
         output.printText(PendingText.footer(page, shown, hasLater));
       }
       return page.notes().isEmpty() ? 0 : 1;

@@ -3,13 +3,14 @@ package io.delayline.ops.cli;
 import io.delayline.feature.purge.PurgeMonitor;
 import io.delayline.ops.action.purge.PurgeEditor;
 import io.delayline.ops.action.purge.PurgePreview;
-import io.delayline.ops.action.purge.PurgePreviewQuery;
 import io.delayline.ops.action.purge.PurgeView;
 import io.delayline.ops.action.purge.ReplicaConfirmation;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.cli.text.PurgeText;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.topic.PurgeRange;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.PurgeWiring;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -96,15 +97,16 @@ final class PurgeCommand implements Callable<Integer> {
     }
     PurgeRange range = PurgeRange.parse(topic, from, to, Instant.now());
     try (DeploymentClient client = connection.createClient()) {
-      if (client.config().topics().delayTopics().contains(topic)) {
+      InstallationPorts ports = client.ports();
+      if (ports.own().config().topics().delayTopics().contains(topic)) {
         throw new IllegalArgumentException(
             topic + " is a delay topic. Name the target: the value of the header delay-topic.");
       }
       TopicWarning.printIfMistyped(client, topic);
-      PurgeEditor editor = PurgeEditor.of(client);
+      PurgeEditor editor = PurgeWiring.editor(ports);
       PurgePreview preview;
       try (var _ = ProgressReporter.start("Counting the messages")) {
-        preview = new PurgePreviewQuery(client, range, scanTime).run();
+        preview = PurgeWiring.preview(ports, range, scanTime).run();
       }
       output.printText(PurgeText.preview(preview));
       if (dryRun || !(confirmed || Confirmation.ask("Purge them?", "Add --yes or --dry-run."))) {
@@ -114,7 +116,7 @@ final class PurgeCommand implements Callable<Integer> {
       PurgeEditor.AddedPurge added = editor.add(range);
       output.printText(PurgeText.stored(added.purge()));
       awaitEffect(added.purge());
-      var replicas = ReplicaConfirmation.query(client, added.revision());
+      var replicas = ReplicaConfirmation.query(ports.cluster(), ports.replicas(), added.revision());
       output.print(
           new PurgeReport(preview, added.purge(), replicas), PurgeText.confirmation(replicas));
       return replicas.missing().isEmpty() ? 0 : 1;
@@ -132,8 +134,8 @@ final class PurgeCommand implements Callable<Integer> {
   @Command(name = "list", description = "Lists the purges, oldest first.%n")
   int list(@Mixin QueryResultPrinter printer, @Mixin ConnectionOptions installation) {
     rejectParentArguments("list");
-    try (DeploymentClient client = installation.createClient()) {
-      PurgeEditor.PurgeList purges = PurgeEditor.of(client).list();
+    try (InstallationPorts ports = installation.open()) {
+      PurgeEditor.PurgeList purges = PurgeWiring.editor(ports).list();
       printer.print(purges, PurgeText.list(purges));
       return 0;
     }
@@ -147,8 +149,8 @@ final class PurgeCommand implements Callable<Integer> {
       @Mixin QueryResultPrinter printer,
       @Mixin ConnectionOptions installation) {
     rejectParentArguments("undo");
-    try (DeploymentClient client = installation.createClient()) {
-      PurgeEditor.UndoResult result = PurgeEditor.of(client).undo(id);
+    try (InstallationPorts ports = installation.open()) {
+      PurgeEditor.UndoResult result = PurgeWiring.editor(ports).undo(id);
       printer.print(result, PurgeText.undone(result));
       return 0;
     }

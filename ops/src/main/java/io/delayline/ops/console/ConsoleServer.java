@@ -1,13 +1,13 @@
 package io.delayline.ops.console;
 
 import io.delayline.config.Config;
-import io.delayline.ops.action.purge.PurgeEditor;
 import io.delayline.ops.action.resend.DeadLetterActions;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.deadletter.DeadLetters;
 import io.delayline.ops.fact.settings.ReplicaRules;
 import io.delayline.ops.query.deadletter.DeadLetterQuery;
 import io.delayline.ops.query.overview.InstallationMonitor;
+import io.delayline.ops.wiring.PurgeWiring;
 import io.delayline.runtime.ConfigurationException;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
@@ -56,7 +56,7 @@ public final class ConsoleServer implements AutoCloseable {
     token = options.token().orElseGet(ConsoleServer::createToken);
     monitor = InstallationMonitor.start(client, options.replicas());
     var changes = new ConsoleAuditLog(System.out);
-    var schedule = new ScheduleApi(client, monitor, options.replicaRate());
+    var schedule = new ScheduleApi(client.ports(), monitor, options.replicaRate());
     var messages = new MessageApi(client, options.showPayloads(), changes);
     var series = new SeriesApi(client, changes);
     var deadLetters =
@@ -74,7 +74,7 @@ public final class ConsoleServer implements AutoCloseable {
             ApiRoute.query("/api/names", request -> NameCheck.of(client, request)),
             ApiRoute.query("/api/time", TimePreview::of),
             ApiRoute.query("/api/overview", _ -> monitor.overview()),
-            ApiRoute.query("/api/purges", _ -> PurgeEditor.of(client).list()),
+            ApiRoute.query("/api/purges", _ -> PurgeWiring.editor(client.ports()).list()),
             ApiRoute.query("/api/schedule", schedule::histogram),
             ApiRoute.query("/api/schedule/bursts", _ -> schedule.bursts()),
             ApiRoute.query("/api/schedule/overdue", schedule::overdue),

@@ -90,7 +90,7 @@ public final class CombinedRun {
     if (settings.has(Feature.EXPIRING_ITEMS)) {
       expireItems(retention(start));
     }
-    this.listings = new ListingOracle(env, settings.replicaConfig(), listingRandom);
+    this.listings = new ListingOracle(env, listingRandom);
   }
 
   private void injectIntakeFaults(double start, SplittableRandom seeds) {

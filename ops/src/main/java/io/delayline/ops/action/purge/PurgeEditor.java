@@ -6,7 +6,6 @@ import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.purge.PurgeStore;
 import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.topic.PurgeRange;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
@@ -52,11 +51,6 @@ public record PurgeEditor(PurgeStore store, InstantSource clock, Duration lifeti
    * @param overlapping the remaining purges that cover a part of the same range
    */
   public record UndoResult(PurgeView purge, Instant undoneAt, List<PurgeView> overlapping) {}
-
-  public static PurgeEditor of(DeploymentClient client) {
-    return new PurgeEditor(
-        client.table().purges(), InstantSource.system(), lifetime(client.config()));
-  }
 
   /** Returns a lifetime that outlasts every message that waits now. */
   public static Duration lifetime(Config config) {

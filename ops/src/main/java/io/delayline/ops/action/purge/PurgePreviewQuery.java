@@ -11,28 +11,32 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.base.MessageView;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.topic.PurgeRange;
 import io.delayline.ops.fact.topic.WrittenRangeScan;
 import io.delayline.ops.query.pending.PendingQuery;
+import io.delayline.ops.source.table.Table;
 import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.common.KafkaException;
 
 /**
  * Counts the messages in a range. It reads the delay topics, and the table only if Kafka is
  * unavailable or no longer has the range. Each of the two searches has a time limit.
  */
-public record PurgePreviewQuery(DeploymentClient client, PurgeRange range, Duration scanTime) {
+public record PurgePreviewQuery(
+    WrittenRangeScan written,
+    PendingQuery pending,
+    Table table,
+    PurgeRange range,
+    Duration scanTime) {
   public PurgePreview run() {
     List<String> notes = new ArrayList<>();
-    var counts = new MessageCounts(range, Instant.now());
+    var counts = new MessageCounts(range, written.wall().instant());
     if (!searchKafka(counts, notes)) {
-      var parked = new MessageCounts(range, Instant.now());
+      var parked = new MessageCounts(range, written.wall().instant());
       try {
         searchTable(parked);
       } catch (ConfigurationException | ServiceUnavailableException e) {
@@ -55,9 +59,10 @@ public record PurgePreviewQuery(DeploymentClient client, PurgeRange range, Durat
   /** A definition has no entry until the replicas have read it, and again long after its end. */
   private boolean hasEnded(String id, RecordPosition definition) {
     var key = new IndexKey(range.topic(), new ApplicationId(id));
-    Instant expired = Instant.now().minus(client.config().parking().ttlGrace());
-    return client
-        .table()
+    Instant expired =
+        written.wall().instant().minus(written.settings().config().parking().ttlGrace());
+    return table
+        .stores()
         .idIndex()
         .state(SeriesStore.entryAt(key, definition))
         .map(SeriesState::hasEnded)
@@ -68,13 +73,11 @@ public record PurgePreviewQuery(DeploymentClient client, PurgeRange range, Durat
   private boolean searchKafka(MessageCounts counts, List<String> notes) {
     try {
       var coverage =
-          new WrittenRangeScan(
-                  client.ports().cluster(), client.ports().readSettings(), client.ports().wall())
-              .run(
-                  range,
-                  scanTime,
-                  message -> counts.add(MessageView.of(message, false)),
-                  PurgePreviewQuery::isDefinition);
+          written.run(
+              range,
+              scanTime,
+              message -> counts.add(MessageView.of(message, false)),
+              PurgePreviewQuery::isDefinition);
       if (!coverage.complete()) {
         notes.add(
             "The search ended after %s; --scan-time extends it. The range has about %,d records for all targets."
@@ -85,7 +88,7 @@ public record PurgePreviewQuery(DeploymentClient client, PurgeRange range, Durat
             "Kafka's retention may have deleted records of the range, whose messages still wait.");
       }
       return !coverage.mayBeDeleted();
-    } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
+    } catch (ConfigurationException | ServiceUnavailableException e) {
       notes.add("The delay topics could not be read: " + e.getMessage());
       return false;
     }
@@ -97,16 +100,15 @@ public record PurgePreviewQuery(DeploymentClient client, PurgeRange range, Durat
   }
 
   private void searchTable(MessageCounts counts) {
-    new PendingQuery(client)
-        .searchTable(
-            range.topic(),
-            Deadline.after(scanTime),
-            message -> {
-              if (range.contains(message.source().timestamp())) {
-                synchronized (counts) {
-                  counts.add(MessageView.of(message, false));
-                }
-              }
-            });
+    pending.searchTable(
+        range.topic(),
+        Deadline.after(scanTime),
+        message -> {
+          if (range.contains(message.source().timestamp())) {
+            synchronized (counts) {
+              counts.add(MessageView.of(message, false));
+            }
+          }
+        });
   }
 }

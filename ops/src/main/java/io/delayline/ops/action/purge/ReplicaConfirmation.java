@@ -2,20 +2,18 @@ package io.delayline.ops.action.purge;
 
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.cli.PrometheusSamples;
-import io.delayline.cli.RelayHttpClient;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.ConcurrentReads;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.Replicas;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.MeterNames;
-import java.io.UncheckedIOException;
-import java.net.URI;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.common.KafkaException;
 
 /**
  * Which replicas have a revision of the purge rules, according to their metrics.
@@ -30,20 +28,17 @@ public record ReplicaConfirmation(
   private static final String SAMPLE = MeterNames.PURGE_REVISION.replace('.', '_');
 
   /** Asks the members of the consumer group. */
-  public static ReplicaConfirmation query(DeploymentClient client, long revision) {
+  public static ReplicaConfirmation query(Cluster cluster, Replicas replicas, long revision) {
     try {
-      int port = client.config().service().httpPort();
-      return query(
-          ConsumerGroupMembers.of(client.kafka(), client.groupId(), port, TIMEOUT),
-          revision,
-          TIMEOUT);
-    } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
+      return query(cluster.withTimeout(TIMEOUT).members(), replicas, revision, TIMEOUT);
+    } catch (ConfigurationException | ServiceUnavailableException e) {
       return new ReplicaConfirmation(
           List.of(), List.of(), List.of("The replicas could not be listed: " + e.getMessage()));
     }
   }
 
-  static ReplicaConfirmation query(ConsumerGroupMembers members, long revision, Duration timeout) {
+  static ReplicaConfirmation query(
+      ConsumerGroupMembers members, Replicas replicas, long revision, Duration timeout) {
     List<String> addresses = members.addresses().stream().distinct().toList();
     var result = new ReplicaConfirmation(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     if (!members.isStable()) {
@@ -59,32 +54,30 @@ public record ReplicaConfirmation(
           "Several replicas have the same address, so not all could be asked. Give each its own"
               + " DELAYLINE_HTTP_ADVERTISED_ADDRESS.");
     }
-    try (var http = new RelayHttpClient()) {
-      var responses =
-          ConcurrentReads.map(addresses, address -> metrics(http, address, timeout)).iterator();
-      for (String address : addresses) {
-        Optional<Map<String, Double>> metrics = responses.next();
-        if (metrics.isEmpty()) {
-          result.warnings.add(
-              "Replica %s could not be asked, because its HTTP port is not reachable from here."
-                  .formatted(address));
-        } else if (PrometheusSamples.sum(metrics.get(), SAMPLE, List.of()) >= revision) {
-          result.confirmed.add(address);
-        } else {
-          result.missing.add(address);
-        }
+
+    var responses =
+        ConcurrentReads.map(addresses, address -> metrics(replicas, address, timeout)).iterator();
+    for (String address : addresses) {
+      Optional<Map<String, Double>> metrics = responses.next();
+      if (metrics.isEmpty()) {
+        result.warnings.add(
+            "Replica %s could not be asked, because its HTTP port is not reachable from here."
+                .formatted(address));
+      } else if (PrometheusSamples.sum(metrics.get(), SAMPLE, List.of()) >= revision) {
+        result.confirmed.add(address);
+      } else {
+        result.missing.add(address);
       }
     }
     return result;
   }
 
   private static Optional<Map<String, Double>> metrics(
-      RelayHttpClient http, String address, Duration timeout) {
-    try {
-      URI uri = URI.create("http://" + address + "/metrics");
-      return Optional.of(PrometheusSamples.parse(http.body(uri, timeout)));
-    } catch (UncheckedIOException | IllegalStateException | IllegalArgumentException _) {
-      return Optional.empty();
-    }
+      Replicas replicas, String address, Duration timeout) {
+    return replicas
+        .get(address, "/metrics", timeout)
+        .join()
+        .filter(response -> response.status() == HttpURLConnection.HTTP_OK)
+        .map(response -> PrometheusSamples.parse(response.body()));
   }
 }

@@ -1,6 +1,6 @@
 package io.delayline.ops.cli.text;
 
-import io.delayline.ops.query.backlog.BacklogReport;
+import io.delayline.ops.query.pending.BacklogReport;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;

@@ -170,6 +170,17 @@ public final class SettingsTimeline {
         config.recordedValues());
   }
 
+  /**
+   * Like {@link #read}, for a command that needs the table anyway. It throws a failure, and also
+   * waits for the search for an EC2 instance's region.
+   */
+  public static SettingsTimeline require(Table table, CommandSettings own) {
+    return of(
+        table.stores().journal().read(JournalEntry.Settings.class, Instant.EPOCH),
+        own,
+        own.config().topics().delayTopics());
+  }
+
   /** Throws the failure of the journal's read, for a command that needs the table anyway. */
   public SettingsTimeline requireTable() {
     if (failure.isPresent()) {

@@ -5,6 +5,7 @@ import io.delayline.model.SourcePartition;
 import io.delayline.ops.source.Cluster;
 import io.delayline.ops.source.GroupCommit;
 import io.delayline.ops.source.PartitionRange;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,6 +40,17 @@ public record GroupOffsets(
     return range == null
         ? 0
         : Math.clamp(commit == null ? 0 : commit.offsets().next(), range.begin(), range.end());
+  }
+
+  /** Returns the offset of each partition's first record since a time, or else its end. */
+  public Map<SourcePartition, Long> offsetsAt(Cluster cluster, Instant time) {
+    Map<SourcePartition, Long> offsets = new HashMap<>();
+    ranges.forEach((partition, range) -> offsets.put(partition, range.end()));
+    cluster
+        .firstSince(ranges.keySet(), time)
+        .forEach(
+            (partition, first) -> offsets.merge(partition, first.origin().offset(), Math::min));
+    return offsets;
   }
 
   /** Whether the committed offset had not passed this record. It may have been read ahead. */

@@ -11,6 +11,7 @@ import io.delayline.feature.requests.marker.MarkerRange;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.ops.fact.stored.BundleReader;
+import io.delayline.ops.fact.stored.TableScanner;
 import io.delayline.ops.source.table.Table;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +55,7 @@ final class MarkerFilter {
           .readAll(
               table.stores().markerStore(), page -> ScannedItem.Marker.forEachIn(page, visitor));
     }
-    table.maintenance().scanAll(BundleReader.MAX_CONCURRENT_SLICES, visitor);
+    new TableScanner(table.maintenance()).scan(BundleReader.MAX_CONCURRENT_SLICES, visitor);
     Duration near = tickPeriod.multipliedBy(CancelLog.NEAR_TICKS + 1);
     this.completeFrom = wall.instant().plus(near).plusSeconds(MarkerPlace.Window.SECONDS);
   }

@@ -1,13 +1,12 @@
 package io.delayline.ops.query.overview;
 
-import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.config.Config;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.stored.PromotionProgress;
-import io.delayline.ops.query.backlog.BacklogQuery;
+import io.delayline.ops.query.pending.BacklogReport;
 import io.delayline.ops.query.pending.OverdueMessages;
-import io.delayline.ops.query.pending.PendingCounter;
+import io.delayline.ops.wiring.PendingWiring;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -105,7 +104,7 @@ public final class InstallationMonitor implements AutoCloseable {
     Optional<Duration> lateness = overview().lateness();
     return lateness.isEmpty() && consumerLag.get().optional().equals(Optional.of(0L))
         ? OverdueMessages.NONE
-        : new PendingCounter(client).overdue(topic, lateness);
+        : PendingWiring.counter(client.ports()).overdue(topic, lateness);
   }
 
   /** Returns the number of running replicas, asking Kafka if it is not known yet. */
@@ -144,8 +143,9 @@ public final class InstallationMonitor implements AutoCloseable {
   }
 
   private long readConsumerLag() {
-    return new BacklogQuery(client)
-        .laggingPartitions().stream().mapToLong(ConsumerGroupLag.PartitionLag::readableLag).sum();
+    return PendingWiring.backlog(client.ports()).laggingPartitions().stream()
+        .mapToLong(BacklogReport.LaggingPartition::offsets)
+        .sum();
   }
 
   private InstallationOverview.Promotion readPromotion() {
@@ -159,7 +159,8 @@ public final class InstallationMonitor implements AutoCloseable {
   }
 
   private InstallationOverview.Backlog readBacklog() {
-    return InstallationOverview.Backlog.of(new BacklogQuery(client).summary(clock.instant()));
+    return InstallationOverview.Backlog.of(
+        PendingWiring.backlog(client.ports()).summary(clock.instant()));
   }
 
   /** The counts cost about one read per day of backlog, so a long one is read less often. */

@@ -7,7 +7,7 @@ import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.base.PositionSet;
-import io.delayline.ops.fact.withdrawal.Withdrawals;
+import io.delayline.ops.fact.stored.BundleReader;
 import io.delayline.order.RecordPosition;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +32,8 @@ final class CandidateCheck {
   private final PendingSources sources;
   private final PendingFilter filter;
   private final SearchRange range;
-  private final Withdrawals withdrawals;
-  private final DeliveredMessages delivered;
+  private final BundleReader bundles;
+  private final OverdueCheck delivered;
   private final boolean payload;
   private final MessageSink sink;
   private final Consumer<String> notes;
@@ -50,15 +50,15 @@ final class CandidateCheck {
       PendingSources sources,
       PendingFilter filter,
       SearchRange range,
-      Withdrawals withdrawals,
-      DeliveredMessages delivered,
+      BundleReader bundles,
+      OverdueCheck delivered,
       boolean payload,
       MessageSink sink,
       Consumer<String> notes) {
     this.sources = sources;
     this.filter = filter;
     this.range = range;
-    this.withdrawals = withdrawals;
+    this.bundles = bundles;
     this.delivered = delivered;
     this.payload = payload;
     this.sink = sink;
@@ -126,13 +126,13 @@ final class CandidateCheck {
   }
 
   private boolean mayCall(DelayedMessage message) {
-    return message.chunks().isPresent() || withdrawals.needsLookup(message);
+    return message.chunks().isPresent() || sources.withdrawals().needsLookup(message);
   }
 
   private void check(Candidate candidate) {
     DelayedMessage message = candidate.message();
     if (!delivered.isOutstanding(message, candidate.isUntouched())
-        || !withdrawals.willArrive(message)) {
+        || !sources.withdrawals().willArrive(message)) {
       return;
     }
     if (message.chunks().isEmpty() || (!payload && filter.key() == null)) {
@@ -141,8 +141,7 @@ final class CandidateCheck {
     }
     loads.acquireUninterruptibly();
     try {
-      DelayedMessage whole =
-          sources.bundles().withPayload(message, sources.table().chunkStore()::read);
+      DelayedMessage whole = bundles.withPayload(message, sources.stores().chunkStore()::read);
       if (filter.hasKey(whole.source())) {
         sink.accept(candidate.position(), payload ? whole : message);
       }

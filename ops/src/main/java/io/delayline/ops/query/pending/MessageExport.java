@@ -11,13 +11,14 @@ import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.base.RecordJson;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.topic.IntakeWait;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,52 +46,42 @@ public final class MessageExport {
    */
   public record ExportResult(long messages, long overdue, long series, List<String> notes) {}
 
-  private final PendingSources sources;
+  private final IntakeWait intake;
+  private final Supplier<PendingSources> sources;
   private final Consumer<String> out;
   private long messages;
   private long overdue;
   private long series;
 
-  MessageExport(PendingSources sources, Consumer<String> out) {
+  /**
+   * @param out receives one line at a time
+   */
+  public MessageExport(IntakeWait intake, Supplier<PendingSources> sources, Consumer<String> out) {
+    this.intake = intake;
     this.sources = sources;
     this.out = out;
   }
 
-  /**
-   * Waits while the replicas catch up, and exports what they then hold.
-   *
-   * @param out receives one line at a time
-   */
-  public static ExportResult run(
-      DeploymentClient client,
-      @Nullable String topic,
-      @Nullable String key,
-      Consumer<String> out,
-      Consumer<String> progress) {
-    client.outlastOutages();
+  /** Waits while the replicas catch up, and exports what they then hold. Call it once. */
+  public ExportResult run(@Nullable String topic, @Nullable String key, Consumer<String> progress) {
     try {
-      client.ports().intakeWait().await(TopicSearch.INTAKE_TIME, Deadline.UNLIMITED, progress);
+      intake.await(TopicSearch.INTAKE_TIME, Deadline.UNLIMITED, progress);
     } catch (ConfigurationException | ServiceUnavailableException _) {
       // The table is still worth exporting if Kafka is lost. The reader notes what is missing.
     }
-    return new MessageExport(PendingSources.of(client), out).run(topic, key, progress);
-  }
-
-  ExportResult run(@Nullable String topic, @Nullable String key, Consumer<String> progress) {
     var all = new PendingFilter(Instant.EPOCH, MessageId.LATEST_DUE, topic, key);
-    try (var reader = new PendingReader(sources, all, PendingCursor.FIRST, true)) {
-      Instant now = reader.range().now();
-      SeriesSearch search = reader.series();
-      search.forEach(
-          _ -> true,
-          each -> write(each, search.skipped(each, reader.markedTimes(each.entry().key())), now));
-      reader.readMessages(
-          (_, message) -> write(message, now),
-          PendingReader.Effort.complete(Long.MAX_VALUE),
-          true,
-          progress);
-      return result(reader.notes());
-    }
+    var reader = new PendingReader(sources.get(), all, PendingCursor.FIRST, true);
+    Instant now = reader.range().now();
+    SeriesSearch search = reader.series();
+    search.forEach(
+        _ -> true,
+        each -> write(each, search.skipped(each, reader.markedTimes(each.entry().key())), now));
+    reader.readMessages(
+        (_, message) -> write(message, now),
+        PendingReader.Effort.complete(Long.MAX_VALUE),
+        true,
+        progress);
+    return result(reader.notes());
   }
 
   private synchronized ExportResult result(List<String> notes) {

@@ -4,7 +4,6 @@ import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.Deadline;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +19,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,8 +47,8 @@ public final class PendingCounter {
   private final Supplier<PendingSources> sources;
   private final Duration timeLimit;
 
-  public PendingCounter(DeploymentClient client) {
-    this(() -> PendingSources.of(client), TIME_LIMIT);
+  public PendingCounter(Supplier<PendingSources> sources) {
+    this(sources, TIME_LIMIT);
   }
 
   PendingCounter(Supplier<PendingSources> sources, Duration timeLimit) {
@@ -97,7 +95,7 @@ public final class PendingCounter {
                   }
                 }
               });
-    } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
+    } catch (ConfigurationException | ServiceUnavailableException e) {
       notes = List.of("Overdue messages cannot be counted. " + e.getMessage());
     }
     synchronized (dueMillis) {
@@ -116,15 +114,14 @@ public final class PendingCounter {
     var sink = new TimedSink(Deadline.after(timeLimit), visitor);
     var search =
         new FutureTask<List<String>>(() -> {
-          try (var reader = new PendingReader(opened, filter, PendingCursor.FIRST, true)) {
-            if (!isWorthwhile.test(reader.range())) {
-              return List.of();
-            }
-            reader.series().offerOccurrences(sink, true);
-            reader.readMessages(
-                sink, new PendingReader.Effort(Long.MAX_VALUE, true, _ -> true), false, _ -> {});
-            return sink.deadline().hasPassed() ? List.of(UNFINISHED) : reader.notes();
+          var reader = new PendingReader(opened, filter, PendingCursor.FIRST, true);
+          if (!isWorthwhile.test(reader.range())) {
+            return List.of();
           }
+          reader.series().offerOccurrences(sink, true);
+          reader.readMessages(
+              sink, new PendingReader.Effort(Long.MAX_VALUE, true, _ -> true), false, _ -> {});
+          return sink.deadline().hasPassed() ? List.of(UNFINISHED) : reader.notes();
         });
     // The reading of a busy target topic does not end by itself at the deadline.
     Thread.ofVirtual().name("pending-counter").start(search);

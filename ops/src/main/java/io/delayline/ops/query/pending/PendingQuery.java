@@ -4,7 +4,6 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.base.MessageView;
-import io.delayline.ops.client.DeploymentClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,11 +24,7 @@ public final class PendingQuery {
   private final Supplier<PendingSources> sources;
   private final long heapBytes;
 
-  public PendingQuery(DeploymentClient client) {
-    this(() -> PendingSources.of(client), Runtime.getRuntime().maxMemory());
-  }
-
-  PendingQuery(Supplier<PendingSources> sources, long heapBytes) {
+  public PendingQuery(Supplier<PendingSources> sources, long heapBytes) {
     this.sources = sources;
     this.heapBytes = heapBytes;
   }
@@ -90,8 +85,8 @@ public final class PendingQuery {
       Consumer<DelayedMessage> visitor,
       Consumer<String> progress) {
     PendingCursor after = cursor == null ? PendingCursor.FIRST : PendingCursor.parse(cursor);
-    try (var reader = new PendingReader(sources.get(), filter, after, true);
-        var earliest = new EarliestMessages((int) effort.messages(), heapBytes / HEAP_DIVISOR)) {
+    var reader = new PendingReader(sources.get(), filter, after, true);
+    try (var earliest = new EarliestMessages((int) effort.messages(), heapBytes / HEAP_DIVISOR)) {
       Instant reached = reader.readMessages(earliest, effort, payload, progress);
       reader.series().offerOccurrences(earliest, effort.isInteractive());
       PendingCursor next = earliest.drain(PendingCursor.before(reached.getEpochSecond()), visitor);
@@ -112,10 +107,9 @@ public final class PendingQuery {
   public void searchTable(String topic, Deadline deadline, Consumer<DelayedMessage> visitor) {
     var sink = new TimedSink(deadline, visitor);
     var filter = new PendingFilter(null, MessageId.LATEST_DUE, topic, null);
-    try (var reader = new PendingReader(sources.get(), filter, PendingCursor.FIRST, false)) {
-      reader.series().offerOccurrences(sink, true);
-      reader.readMessages(
-          sink, new PendingReader.Effort(Long.MAX_VALUE, true, _ -> true), false, _ -> {});
-    }
+    var reader = new PendingReader(sources.get(), filter, PendingCursor.FIRST, false);
+    reader.series().offerOccurrences(sink, true);
+    reader.readMessages(
+        sink, new PendingReader.Effort(Long.MAX_VALUE, true, _ -> true), false, _ -> {});
   }
 }

@@ -2,7 +2,10 @@ package io.delayline.ops.query.pending;
 
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.fact.withdrawal.Withdrawals;
+import io.delayline.ops.fact.output.Outputs;
+import io.delayline.ops.fact.stored.BundleReader;
+import io.delayline.ops.source.table.RetryingObjectStore;
+import io.delayline.ops.source.table.Table;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -11,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.apache.kafka.common.KafkaException;
 
 /**
  * Finds every pending message of an installation. SQS cannot be listed, but whatever waits there
@@ -26,7 +28,7 @@ import org.apache.kafka.common.KafkaException;
  * <p>{@link CandidateCheck} then drops repeated, withdrawn and delivered messages. An instance
  * serves one listing, which is no snapshot.
  */
-final class PendingReader implements AutoCloseable {
+final class PendingReader {
 
   /** Bounds the notes about single rows, messages and series. */
   private static final int MAX_NOTES = 20;
@@ -47,10 +49,9 @@ final class PendingReader implements AutoCloseable {
   private final PendingSources sources;
   private final PendingFilter filter;
   private final Set<String> notes = new LinkedHashSet<>();
-  private final Optional<PendingKafka> kafka;
+  private final Optional<IntakeState> intake;
   private final SearchRange range;
-  private final DeliveredMessages delivered;
-  private final Withdrawals withdrawals;
+  private final OverdueCheck delivered;
 
   /**
    * @param readsKafka false to list only what the table has
@@ -59,22 +60,17 @@ final class PendingReader implements AutoCloseable {
       PendingSources sources, PendingFilter filter, PendingCursor after, boolean readsKafka) {
     this.sources = sources;
     this.filter = filter;
-    sources.arrivals().purges().note().ifPresent(this::note);
-    this.kafka = readsKafka ? connect() : Optional.empty();
-    try {
-      this.range = SearchRange.of(sources, kafka, filter, after);
-    } catch (RuntimeException e) {
-      kafka.ifPresent(PendingKafka::close);
-      throw e;
-    }
-    this.delivered = new DeliveredMessages(kafka, sources.config(), range, this::note);
-    this.withdrawals = sources.arrivals();
+    sources.withdrawals().purges().note().ifPresent(this::note);
+    this.intake = readsKafka ? readIntake() : Optional.empty();
+    this.range = SearchRange.of(sources, intake, filter, after);
+    Optional<Outputs> outputs = intake.map(_ -> new Outputs(sources.cluster(), sources.wall()));
+    this.delivered = new OverdueCheck(outputs, sources.config(), range, this::note);
   }
 
-  private Optional<PendingKafka> connect() {
+  private Optional<IntakeState> readIntake() {
     try {
-      return Optional.of(sources.kafka().get());
-    } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
+      return Optional.of(IntakeState.read(sources.cluster(), sources.config(), sources.wall()));
+    } catch (ConfigurationException | ServiceUnavailableException e) {
       note(
           "Short delays and unread records are missing, because Kafka cannot be read. "
               + e.getMessage());
@@ -92,7 +88,7 @@ final class PendingReader implements AutoCloseable {
 
   /** Scans the table once, and returns at least the due times at which a series has a marker. */
   Set<Instant> markedTimes(IndexKey series) {
-    return withdrawals.markedTimes(series);
+    return sources.withdrawals().markedTimes(series);
   }
 
   /**
@@ -103,13 +99,18 @@ final class PendingReader implements AutoCloseable {
    */
   Instant readMessages(
       MessageSink sink, Effort effort, boolean payload, Consumer<String> progress) {
-    PendingSources used = effort.isInteractive() ? sources : sources.withPatience();
+    Table table = sources.table();
+    var bundles =
+        new BundleReader(
+            effort.isInteractive()
+                ? table::objects
+                : () -> new RetryingObjectStore(table.objects()));
     var check =
-        new CandidateCheck(used, filter, range, withdrawals, delivered, payload, sink, this::note);
+        new CandidateCheck(sources, filter, range, bundles, delivered, payload, sink, this::note);
     Instant reached =
-        new RowSearch(used, range, check, withdrawals, this::note, progress).run(effort);
-    kafka.ifPresent(cluster ->
-        new TopicSearch(sources, cluster, filter, range, check, this::note).run(effort, progress));
+        new RowSearch(sources, range, check, bundles, this::note, progress).run(effort);
+    intake.ifPresent(state ->
+        new TopicSearch(sources, state, filter, range, check, this::note).run(effort, progress));
     return reached;
   }
 
@@ -120,10 +121,5 @@ final class PendingReader implements AutoCloseable {
   /** Returns the reasons why the listing may lack messages, or have withdrawn ones. */
   synchronized List<String> notes() {
     return List.copyOf(notes);
-  }
-
-  @Override
-  public void close() {
-    kafka.ifPresent(PendingKafka::close);
   }
 }

@@ -15,7 +15,7 @@ import io.delayline.ops.base.Lazy;
 import io.delayline.ops.fact.stored.BundleReader;
 import io.delayline.ops.fact.stored.SliceLocator;
 import io.delayline.ops.fact.stored.StoredMessages;
-import io.delayline.ops.fact.withdrawal.Withdrawals;
+import io.delayline.ops.fact.stored.TableScanner;
 import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.relay.park.ParkedStore;
 import io.delayline.relay.park.RowKey;
@@ -76,7 +76,7 @@ final class RowSearch {
   private final PendingSources sources;
   private final SearchRange range;
   private final CandidateCheck check;
-  private final Withdrawals withdrawals;
+  private final BundleReader bundles;
   private final Consumer<String> notes;
   private final Consumer<String> progress;
   private final SliceSchedule slices;
@@ -94,13 +94,13 @@ final class RowSearch {
       PendingSources sources,
       SearchRange range,
       CandidateCheck check,
-      Withdrawals withdrawals,
+      BundleReader bundles,
       Consumer<String> notes,
       Consumer<String> progress) {
     this.sources = sources;
     this.range = range;
     this.check = check;
-    this.withdrawals = withdrawals;
+    this.bundles = bundles;
     this.notes = notes;
     this.progress = progress;
     this.slices = sources.slices();
@@ -118,7 +118,7 @@ final class RowSearch {
     }
     List<BacklogMinute> counts =
         sources
-            .table()
+            .stores()
             .backlog()
             .read(Math.min(first, range.now().getEpochSecond()), Long.MAX_VALUE);
     long scanUnits = scanUnits(counts);
@@ -149,7 +149,7 @@ final class RowSearch {
     long counted =
         counts.stream().mapToLong(minute -> minute.bytes() + ITEM_BYTES * minute.records()).sum();
     return TableMaintenance.SEGMENTS
-        + Math.max(counted, sources.maintenance().bytes()) / UNIT_BYTES;
+        + Math.max(counted, sources.table().maintenance().bytes()) / UNIT_BYTES;
   }
 
   /** Returns the second before which the counts have this many messages of the range. */
@@ -178,32 +178,29 @@ final class RowSearch {
 
   private Instant scan() {
     readRegroupings(LONGEST_OUTAGE);
-    withdrawals.allowScan();
+    sources.withdrawals().allowScan();
     var items = new AtomicLong();
     var rows =
         new SmallSlices(
-            sources.bundles(),
+            bundles,
             (row, reader) -> select(row.key(), row.bundle(), reader).ifPresent(this::offer));
     try {
-      scan(
-          sources.maintenance(),
-          item -> {
-            if (items.incrementAndGet() % 1_000 == 0) {
-              progress.accept("%,d items of the table read".formatted(items.get()));
-            }
-            visit(item, rows);
-          });
+      // Few segments at once, because each holds a page and a slice.
+      new TableScanner(sources.table().maintenance())
+          .scan(
+              BundleReader.MAX_CONCURRENT_SLICES,
+              item -> {
+                if (items.incrementAndGet() % 1_000 == 0) {
+                  progress.accept("%,d items of the table read".formatted(items.get()));
+                }
+                visit(item, rows);
+              });
       rows.flush();
     } catch (CancellationException _) {
       return range.from();
     }
     check.flush();
     return range.to();
-  }
-
-  /** Reads few segments at once, because each holds a page and a slice. */
-  static void scan(TableMaintenance table, Consumer<ScannedItem> visitor) {
-    table.scanAll(BundleReader.MAX_CONCURRENT_SLICES, visitor);
   }
 
   private void visit(ScannedItem item, SmallSlices rows) {
@@ -221,7 +218,7 @@ final class RowSearch {
         range.overflowSince().isPresent()
             ? LONGEST_OUTAGE
             : Duration.ofSeconds(2 * slices.windowSeconds()));
-    var rows = new StoredMessages(sources.table().parkedStore(), sources.bundles());
+    var rows = new StoredMessages(sources.stores().parkedStore(), bundles);
     long second = nextRowSecond(Math.min(mixedFrom, slices.windowOf(range.from())), nextDue);
     while (check.wants(PendingCursor.before(second))) {
       List<RowPartitionKey> keys = new ArrayList<>();
@@ -256,7 +253,7 @@ final class RowSearch {
 
   private ParkedStore.RowPage firstPage(RowPartitionKey key) {
     return sources
-        .table()
+        .stores()
         .parkedStore()
         .read(key, key.second() < first ? SliceLocator.AFTER_INLINE_ROWS : Optional.empty());
   }
@@ -269,7 +266,7 @@ final class RowSearch {
         .flatMap(item -> {
           var rowKey = new RowKey(key, item.sortKey());
           if (item instanceof ParkedStore.StoredRow row) {
-            return select(rowKey, row.bundle(), sources.bundles()).stream();
+            return select(rowKey, row.bundle(), bundles).stream();
           }
           noteMalformed(rowKey);
           return Stream.empty();
@@ -311,7 +308,7 @@ final class RowSearch {
     mixedFrom = since.getEpochSecond();
     if (sources.hasSlices()) {
       sources
-          .table()
+          .stores()
           .journal()
           .read(JournalEntry.Regrouped.class, since.minus(sources.queueRange()))
           .forEach(entry -> entry.checksums().forEach(slice -> regrouped.put(slice, entry.at())));

@@ -42,11 +42,11 @@ record SearchRange(
 
   static SearchRange of(
       PendingSources sources,
-      Optional<PendingKafka> kafka,
+      Optional<IntakeState> intake,
       PendingFilter filter,
       PendingCursor after) {
     Instant now = sources.wall().instant();
-    Instant stalledSince = stalledSince(sources, kafka, now);
+    Instant stalledSince = stalledSince(sources, intake, now);
     PendingCursor start = after;
     Instant from = stalledSince.minus(filter.lookBack());
     if (filter.from() != null) {
@@ -62,22 +62,18 @@ record SearchRange(
         Instant.ofEpochSecond(to.minusNanos(1).getEpochSecond() + 1),
         now,
         stalledSince,
-        overflowSince(sources, kafka, stalledSince));
+        overflowSince(sources, intake, stalledSince));
   }
 
   private static Instant stalledSince(
-      PendingSources sources, Optional<PendingKafka> kafka, Instant now) {
+      PendingSources sources, Optional<IntakeState> intake, Instant now) {
     Config config = sources.config();
-    Instant since =
-        kafka
-            .flatMap(
-                cluster -> cluster.unreadSince(now.minus(config.cancelPolicy().guaranteedMargin())))
-            .orElse(now);
+    Instant since = intake.flatMap(IntakeState::unreadSince).orElse(now);
     if (sources.progress().isPresent()) {
       PromotionProgress progress = sources.progress().get();
       since = min(since, Instant.ofEpochSecond(progress.promotedBefore()));
       if (progress.stallWarning().isPresent()
-          || kafka.filter(each -> !each.hasReplicas()).isPresent()) {
+          || intake.filter(each -> !each.hasReplicas()).isPresent()) {
         // The last tick was one range before the frontier, and the replicas may have been late.
         Duration range = config.shortDelay().shortDelayMax();
         Instant frontier = Instant.ofEpochSecond(progress.snapshot().frontier().second());
@@ -92,17 +88,17 @@ record SearchRange(
    * offset commits also show the irregular records whose journal entry is late or lost.
    */
   private static Optional<Instant> overflowSince(
-      PendingSources sources, Optional<PendingKafka> kafka, Instant stalledSince) {
+      PendingSources sources, Optional<IntakeState> intake, Instant stalledSince) {
     Instant recent = stalledSince.minus(sources.queueRange()).minus(JOURNAL_DELAY);
     List<Instant> times =
         Stream.concat(
                 sources
-                    .table()
+                    .stores()
                     .journal()
                     .read(JournalEntry.Overflow.class, recent.minus(LONGEST_OUTAGE))
                     .stream()
                     .map(JournalEntry.Overflow::at),
-                kafka.map(PendingKafka::regularSince).filter(recent::isBefore).stream())
+                intake.map(IntakeState::regularSince).filter(recent::isBefore).stream())
             .sorted()
             .toList();
     return times.isEmpty() || times.getLast().isBefore(recent)

@@ -29,7 +29,7 @@ record SeriesSearch(
     PendingSources sources,
     PendingFilter filter,
     SearchRange range,
-    DeliveredMessages delivered,
+    OverdueCheck delivered,
     Consumer<String> notes) {
 
   private static final int PAGE_SIZE = 500;
@@ -98,7 +98,9 @@ record SeriesSearch(
   private boolean isSkipped(IndexEntry definition, Instant due) {
     IndexKey key = definition.key();
     var subject = new CancelKey(key.topic(), new MessageId(key.delayId(), due));
-    return sources.arrivals().hasCancel(new IndexedMessage(subject, definition.position(), true));
+    return sources
+        .withdrawals()
+        .hasCancel(new IndexedMessage(subject, definition.position(), true));
   }
 
   /** Visits the selected series concurrently. */
@@ -118,14 +120,14 @@ record SeriesSearch(
       PendingSources sources, Optional<String> topic, Consumer<List<IndexEntry>> visitor) {
     Optional<IndexEntry> after = Optional.empty();
     do {
-      List<IndexEntry> page = sources.table().idIndex().list(topic, after, PAGE_SIZE);
+      List<IndexEntry> page = sources.stores().idIndex().list(topic, after, PAGE_SIZE);
       visitor.accept(page);
       after = page.size() < PAGE_SIZE ? Optional.empty() : Optional.of(page.getLast());
     } while (after.isPresent());
   }
 
   private Optional<RunningSeries> read(IndexEntry listed) {
-    SeriesStore index = sources.table().idIndex();
+    SeriesStore index = sources.stores().idIndex();
     SeriesState state = index.state(listed).filter(each -> !each.hasEnded()).orElse(null);
     if (state == null) {
       return Optional.empty();
@@ -149,7 +151,11 @@ record SeriesSearch(
   }
 
   private boolean isPurged(RunningSeries series) {
-    return series.next().map(series::occurrence).filter(sources.arrivals()::isPurged).isPresent();
+    return series
+        .next()
+        .map(series::occurrence)
+        .filter(sources.withdrawals()::isPurged)
+        .isPresent();
   }
 
   /** After an outage, a replica delivers the first missed occurrence and skips the others. */
@@ -168,7 +174,7 @@ record SeriesSearch(
         state.definition(),
         times,
         definition,
-        Stream.concat(claimed, missed).filter(sources.arrivals()::willArrive).toList(),
+        Stream.concat(claimed, missed).filter(sources.withdrawals()::willArrive).toList(),
         times.after(SearchRange.max(now, state.startsAfter())));
   }
 
@@ -183,7 +189,7 @@ record SeriesSearch(
     IndexRange unread = IndexRange.all(series.entry().key(), IndexEntry.EntryKind.MESSAGE);
     List<IndexEntry> page;
     do {
-      page = sources.table().idIndex().latest(unread, PAGE_SIZE);
+      page = sources.stores().idIndex().latest(unread, PAGE_SIZE);
       page.forEach(entry -> entry.movedFrom().ifPresent(named::add));
       unread = page.isEmpty() ? unread : unread.before(page.getLast());
     } while (page.size() == PAGE_SIZE);

@@ -6,12 +6,19 @@ import io.delayline.feature.requests.decide.CancelRequest;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Deadline;
+import io.delayline.ops.fact.topic.TopicRetention;
+import io.delayline.ops.source.PartitionRange;
+import io.delayline.ops.source.Scan;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.relay.headers.DeferrableRecords;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -22,13 +29,16 @@ import java.util.function.Consumer;
  */
 record TopicSearch(
     PendingSources sources,
-    PendingKafka kafka,
+    IntakeState intake,
     PendingFilter filter,
     SearchRange range,
     CandidateCheck check,
     Consumer<String> notes) {
 
   private static final Duration INTERACTIVE_TIME = Duration.ofSeconds(2);
+
+  /** Most transactions end much sooner. */
+  private static final Duration TRANSACTION_TIME = Duration.ofSeconds(2);
 
   /** Healthy replicas have committed a record by then. A listing may miss a younger request. */
   static final Duration INTAKE_TIME = Duration.ofSeconds(10);
@@ -37,11 +47,10 @@ record TopicSearch(
     Instant readSince = range.overflowSince().orElse(range.from().minus(sources.queueRange()));
     Instant regularSince = readSince.minus(IrregularRecords.MAX_AGE);
     Instant writtenSince =
-        sources.table().journal().read(JournalEntry.Lag.class, readSince).stream()
+        sources.stores().journal().read(JournalEntry.Lag.class, readSince).stream()
             .map(JournalEntry.Lag::oldest)
             .reduce(regularSince, SearchRange::min);
-    kafka
-        .topicsBehindTransactions()
+    topicsBehindTransactions()
         .forEach(topic ->
             notes.accept(
                 "The last records of the topic %s are missing, because a producer's transaction is open. Try again when it has ended."
@@ -49,17 +58,20 @@ record TopicSearch(
     var records = new AtomicLong();
     var unreadRequests = new AtomicLong();
     boolean isComplete =
-        kafka.readDelayTopics(
-            writtenSince,
-            effort.isInteractive() ? INTERACTIVE_TIME : Deadline.UNLIMITED,
-            record -> {
-              if (records.incrementAndGet() % 1_000 == 0) {
-                progress.accept("%,d records of the delay topics read".formatted(records.get()));
-              }
-              if (offer(record)) {
-                unreadRequests.incrementAndGet();
-              }
-            });
+        sources
+            .cluster()
+            .forEach(
+                scanSince(writtenSince)
+                    .within(effort.isInteractive() ? INTERACTIVE_TIME : Deadline.UNLIMITED),
+                record -> {
+                  if (records.incrementAndGet() % 1_000 == 0) {
+                    progress.accept(
+                        "%,d records of the delay topics read".formatted(records.get()));
+                  }
+                  if (offer(record)) {
+                    unreadRequests.incrementAndGet();
+                  }
+                });
     check.flush();
     if (!isComplete) {
       notes.accept(
@@ -71,8 +83,8 @@ record TopicSearch(
               .formatted(unreadRequests.get()));
     }
     if (readSince.isBefore(range.now())) {
-      kafka
-          .topicsDeletedSince(regularSince)
+      new TopicRetention(sources.cluster(), sources.wall())
+          .mayHaveDeletedSince(intake.offsets().ranges().values(), regularSince)
           .forEach(topic ->
               notes.accept(
                   "Messages in SQS can be missing, because the topic %s may have deleted records since %s. Raise its retention, and grant DescribeConfigs on it."
@@ -80,9 +92,41 @@ record TopicSearch(
     }
   }
 
+  /** Selects the unread records, and those since a time. */
+  private Scan scanSince(Instant time) {
+    Map<SourcePartition, Long> starts = intake.offsets().offsetsAt(sources.cluster(), time);
+    starts.replaceAll((each, offset) -> Math.min(offset, intake.offsets().unreadFrom(each)));
+    return Scan.of(sources.config().topics().delayTopics()).from(starts);
+  }
+
+  /** Returns the topics in which a transaction that stays open hides records of this listing. */
+  private List<String> topicsBehindTransactions() {
+    Deadline deadline = Deadline.after(TRANSACTION_TIME, sources.host());
+    List<String> behind = hiding(intake.offsets().ranges().values());
+    while (!behind.isEmpty()) {
+      behind = hiding(sources.cluster().ranges(behind));
+      if (behind.isEmpty() || deadline.hasPassed()) {
+        break;
+      }
+      Deadline.after(TRANSACTION_TIME.dividedBy(5), sources.host()).await();
+    }
+    return behind;
+  }
+
+  private List<String> hiding(Collection<PartitionRange> ranges) {
+    return ranges.stream()
+        .filter(now -> {
+          PartitionRange before = intake.offsets().ranges().get(now.partition());
+          return before != null && now.stableEnd() < before.end();
+        })
+        .map(each -> each.partition().topic())
+        .distinct()
+        .toList();
+  }
+
   /** Returns whether the record is a request that the replicas should have read. */
   private boolean offer(SourceRecord record) {
-    boolean isUnread = kafka.isUnread(record.origin());
+    boolean isUnread = intake.offsets().isUnread(record.origin());
     Instant end =
         isUnread || range.overflowSince().isPresent()
             ? range.to()
@@ -90,7 +134,7 @@ record TopicSearch(
     if (!isUnread && DeferrableRecords.earliestTime(record).filter(end::isBefore).isPresent()) {
       return false;
     }
-    DecodedRecord decoded = sources.decoder().apply(record);
+    DecodedRecord decoded = sources.settings().decode(record);
     decoded
         .messageToDeliver()
         .filter(each -> each.due().isBefore(end))

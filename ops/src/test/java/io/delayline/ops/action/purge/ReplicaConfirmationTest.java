@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.ops.cli.text.PurgeText;
+import io.delayline.ops.source.HttpReplicas;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -17,8 +18,11 @@ import org.junit.jupiter.api.Test;
 class ReplicaConfirmationTest {
   private final List<HttpServer> servers = new ArrayList<>();
 
+  private final HttpReplicas replicas = new HttpReplicas();
+
   @AfterEach
   void stop() {
+    replicas.close();
     servers.forEach(server -> server.stop(0));
   }
 
@@ -54,11 +58,11 @@ class ReplicaConfirmationTest {
     var rebalancing = new ConsumerGroupMembers(List.of(current), false);
     var empty = new ConsumerGroupMembers(List.of(), true);
 
-    var result = ReplicaConfirmation.query(rebalancing, 7, Duration.ofMinutes(1));
+    var result = ReplicaConfirmation.query(rebalancing, replicas, 7, Duration.ofMinutes(1));
 
     assertThat(result.confirmed()).containsExactly(current);
     assertThat(result.warnings()).singleElement().asString().contains("rebalancing");
-    assertThat(ReplicaConfirmation.query(empty, 7, Duration.ofMinutes(1)).warnings())
+    assertThat(ReplicaConfirmation.query(empty, replicas, 7, Duration.ofMinutes(1)).warnings())
         .singleElement()
         .asString()
         .contains("no members");
@@ -79,6 +83,7 @@ class ReplicaConfirmationTest {
     var result =
         ReplicaConfirmation.query(
             new ConsumerGroupMembers(List.of(current, lagging, older, failing), true),
+            replicas,
             7,
             Duration.ofMinutes(1));
 
@@ -93,7 +98,7 @@ class ReplicaConfirmationTest {
     String shared = replica(200, "delayline_purge_revision 7.0\n");
     var members = new ConsumerGroupMembers(List.of(shared, shared), true);
 
-    var result = ReplicaConfirmation.query(members, 7, Duration.ofMinutes(1));
+    var result = ReplicaConfirmation.query(members, replicas, 7, Duration.ofMinutes(1));
 
     assertThat(PurgeText.confirmation(result))
         .anyMatch(line -> line.contains("DELAYLINE_HTTP_ADVERTISED_ADDRESS"))
@@ -104,7 +109,7 @@ class ReplicaConfirmationTest {
   void warnsOfAnImpossiblePort() {
     var members = new ConsumerGroupMembers(List.of("127.0.0.1:99999"), true);
 
-    assertThat(ReplicaConfirmation.query(members, 7, Duration.ofMinutes(1)).warnings())
+    assertThat(ReplicaConfirmation.query(members, replicas, 7, Duration.ofMinutes(1)).warnings())
         .singleElement()
         .asString()
         .contains("could not be asked");

@@ -21,6 +21,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.Recurrence;
 import io.delayline.model.RetryAttempt;
 import io.delayline.ops.action.send.SentLines;
+import io.delayline.ops.wiring.PendingWiring;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.relay.payload.PayloadChunker;
@@ -47,7 +48,7 @@ class MessageExportTest {
 
   private List<DecodedRecord> exportAndImport(@Nullable String key) {
     lines.clear();
-    assertThat(new MessageExport(site.sources(), lines::add).run(null, key, _ -> {}).notes())
+    assertThat(PendingWiring.export(site.ports(), lines::add).run(null, key, _ -> {}).notes())
         .isEmpty();
     return lines.stream()
         .map(line -> site.decode(SentLines.asRead(line, new RecordOrigin("delay", 3, 7), IMPORTED)))
@@ -189,10 +190,10 @@ class MessageExportTest {
   void loadsALargeMessageOrSaysThatItIsLost() {
     DelayedMessage large = site.send(NOON, "delay-for=3d");
     var chunked =
-        new PayloadChunker(new BundleCodec(), 40, site.sources().bundles())
+        new PayloadChunker(new BundleCodec(), 40, site.tier.locator.rows().bundles())
             .split(large, SampleMessages.bundle(large), SeriesState.OPEN);
     site.park(0, "a", List.of(chunked.reference()));
-    assertThat(new MessageExport(site.sources(), lines::add).run(null, null, _ -> {}).notes())
+    assertThat(PendingWiring.export(site.ports(), lines::add).run(null, null, _ -> {}).notes())
         .singleElement()
         .asString()
         .contains(large.source().origin() + " is missing");

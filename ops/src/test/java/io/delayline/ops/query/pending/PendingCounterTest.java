@@ -32,7 +32,7 @@ class PendingCounterTest {
     site.parked("future", in(60));
     assertThat(counter.overdue(null, NO_SIGN)).isEqualTo(OverdueMessages.NONE);
 
-    site.hasReplicas = false;
+    site.setReplicas();
     assertThat(counter.overdue(null, NO_SIGN))
         .isEqualTo(new OverdueMessages(2, in(-40), List.of()));
     assertThat(counter.overdue("audit", NO_SIGN)).isEqualTo(OverdueMessages.NONE);

@@ -6,59 +6,62 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.delayline.adapter.aws.dynamodb.RawTable;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.adapter.aws.dynamodb.TestTable;
+import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.config.Config;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.series.SeriesState;
-import io.delayline.feature.tier.FakeObjectStore;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RowPartitionKey;
-import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.TierFixture;
-import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.fact.stored.PromotionProgress;
-import io.delayline.ops.fact.withdrawal.Withdrawals;
+import io.delayline.ops.fact.settings.CommandSettings;
+import io.delayline.ops.source.GroupCommit;
+import io.delayline.ops.source.InMemoryCluster;
 import io.delayline.ops.source.table.BulkRetrier;
 import io.delayline.ops.source.table.DynamoTableMaintenance;
 import io.delayline.ops.source.table.InMemoryTable;
 import io.delayline.ops.source.table.TableMaintenance;
-import io.delayline.relay.checkpoint.CheckpointSnapshot;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.TestInstallation;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.relay.intake.PartitionOffsets;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.ManualClock;
 import io.delayline.testkit.table.InMemoryDynamoDb;
 import io.delayline.testkit.table.TableBehavior;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An installation at noon: a table of two shards, a bucket, and Kafka topics in memory. */
-final class PendingFixture implements PendingKafka {
+final class PendingFixture {
 
+  static final SourcePartition DELAY = new SourcePartition("delay", 0);
+  static final long FIRST_OFFSET = 1_000_000;
   static final long FRONTIER = NOON.plusSeconds(900).getEpochSecond();
 
   final ManualClock clock = new ManualClock(NOON);
   final TestTable table = new TestTable();
   final TierFixture tier = new TierFixture(table.rows());
-  final Config config =
-      DeploymentClient.readConfig(
+  final InMemoryCluster kafka =
+      new InMemoryCluster(clock).withTopics("delay", "orders", "delay.dlt");
+  final Map<String, String> settings =
+      new HashMap<>(
           Map.of(
               "DELAYLINE_CANCEL",
               "on",
@@ -66,21 +69,27 @@ final class PendingFixture implements PendingKafka {
               "on",
               "DELAYLINE_RETRY_SLOW",
               "1h,2h"));
-  final Map<String, List<SourceRecord>> topics =
-      new HashMap<>(Map.of("orders", new ArrayList<>(), "delay.dlt", new ArrayList<>()));
-  private final List<SourceRecord> delay = new ArrayList<>();
+  final Config config = CommandSettings.of(settings).config();
+
   final AtomicInteger scans = new AtomicInteger();
-  boolean hasSlices;
-  boolean hasReplicas = true;
-  boolean isReachable = true;
-  long committed = Long.MAX_VALUE;
   long tableBytes;
   long heapBytes = 1 << 28;
-  Instant retainedSince = Instant.MIN;
+
+  /** The replicas commit every record, unless a test stops them at an offset. */
+  long committed = Long.MAX_VALUE;
+
   Instant regularSince = Instant.EPOCH;
-  boolean hasOpenTransaction;
-  final Set<String> compacted = new HashSet<>();
-  private long offset = 1_000_000;
+  private long offset = FIRST_OFFSET;
+
+  PendingFixture() {
+    table.editor().put(new Frontier(FRONTIER, 2));
+    table.editor().put(0, Cursor.at(FRONTIER));
+    table.editor().put(1, Cursor.at(FRONTIER));
+  }
+
+  void setReplicas(String... addresses) {
+    kafka.setMembers(new ConsumerGroupMembers(List.of(addresses), true));
+  }
 
   /** Writes a record for the target {@code orders} to the delay topic, and returns its message. */
   DelayedMessage send(Instant written, String... headers) {
@@ -96,7 +105,7 @@ final class PendingFixture implements PendingKafka {
       Instant written, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
     var record =
         new SourceRecord(new RecordOrigin("delay", 0, offset++), written, key, value, headers);
-    delay.add(record);
+    kafka.put(record);
     return decode(record).messageToDeliver().orElseThrow();
   }
 
@@ -108,7 +117,7 @@ final class PendingFixture implements PendingKafka {
   DelayedMessage parked(String id, Instant due) {
     DelayedMessage message =
         send(NOON.minusSeconds(86_400), "delay-id=" + id, "delay-until=" + due);
-    delay.removeLast();
+    kafka.remove(message.source().origin());
     park(0, id, List.of(message));
     return message;
   }
@@ -136,9 +145,9 @@ final class PendingFixture implements PendingKafka {
             Header.of("delayed-created", "" + message.source().timestamp().toEpochMilli()),
             Header.of("delayed-until", "" + message.due().toEpochMilli()));
     Instant at = SearchRange.max(message.due(), message.source().timestamp());
-    topics
-        .computeIfAbsent(topic, _ -> new ArrayList<>())
-        .add(new SourceRecord(new RecordOrigin(topic, 0, 0), at, null, null, headers));
+    kafka.append(
+        new SourcePartition(topic, 0),
+        new SourceRecord(new RecordOrigin(topic, 0, 0), at, null, null, headers));
   }
 
   PendingQuery query() {
@@ -146,32 +155,15 @@ final class PendingFixture implements PendingKafka {
   }
 
   PendingSources sources() {
-    var snapshot =
-        new CheckpointSnapshot(
-            new Frontier(FRONTIER, 2),
-            Map.of(0, Cursor.at(FRONTIER), 1, Cursor.at(FRONTIER)),
-            List.of());
-    return new PendingSources(
-        config,
-        table.stores(),
-        maintenance(),
-        tier.locator.rows().bundles(),
-        hasSlices,
-        Optional.of(new PromotionProgress(snapshot, FRONTIER, Duration.ofMinutes(1))),
-        Withdrawals.forListing(
-            new InMemoryTable(table.stores(), maintenance(), new FakeObjectStore()),
-            clock,
-            config.parking().tickPeriod()),
-        this::decode,
-        this::connect,
-        clock);
+    InstallationPorts ports = ports();
+    return PendingSources.read(ports.table(), kafka, ports.own(), ports.host());
   }
 
-  private PendingKafka connect() {
-    if (!isReachable) {
-      throw new ServiceUnavailableException("No broker answered.");
-    }
-    return this;
+  InstallationPorts ports() {
+    var offsets = PartitionOffsets.at(Math.min(committed, offset));
+    kafka.setCommit(DELAY, Optional.of(new GroupCommit(offsets, 0, Optional.of(regularSince))));
+    var stores = new InMemoryTable(table.stores(), maintenance(), tier.bucket);
+    return TestInstallation.of(settings, kafka, stores, TestInstallation.IDLE_REPLICAS, clock);
   }
 
   private TableMaintenance maintenance() {
@@ -204,66 +196,4 @@ final class PendingFixture implements PendingKafka {
       }
     };
   }
-
-  @Override
-  public boolean hasReplicas() {
-    return hasReplicas;
-  }
-
-  @Override
-  public Optional<Instant> unreadSince(Instant before) {
-    return delay.stream()
-        .filter(record -> isUnread(record.origin()))
-        .map(SourceRecord::timestamp)
-        .findFirst()
-        .filter(before::isAfter);
-  }
-
-  @Override
-  public boolean isUnread(RecordOrigin origin) {
-    return origin.offset() >= committed;
-  }
-
-  @Override
-  public boolean readDelayTopics(Instant since, Duration limit, Consumer<SourceRecord> visitor) {
-    delay.stream()
-        .dropWhile(record -> record.timestamp().isBefore(since) && !isUnread(record.origin()))
-        .forEach(visitor);
-    return true;
-  }
-
-  @Override
-  public List<String> topicsDeletedSince(Instant time) {
-    return time.isBefore(retainedSince) ? List.of("delay") : List.of();
-  }
-
-  @Override
-  public Instant regularSince() {
-    return regularSince;
-  }
-
-  @Override
-  public List<String> topicsBehindTransactions() {
-    return hasOpenTransaction ? List.of("delay") : List.of();
-  }
-
-  @Override
-  public boolean keepsAllSince(String topic, Instant time) {
-    return !compacted.contains(topic);
-  }
-
-  @Override
-  public boolean isMissing(String topic) {
-    return !topics.containsKey(topic);
-  }
-
-  @Override
-  public void read(String topic, Instant since, Consumer<SourceRecord> visitor) {
-    topics.getOrDefault(topic, List.of()).stream()
-        .dropWhile(record -> record.timestamp().isBefore(since))
-        .forEach(visitor);
-  }
-
-  @Override
-  public void close() {}
 }

@@ -12,6 +12,7 @@ import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.RowPartitionKey;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SliceReference;
 import io.delayline.ops.base.MessageView;
 import io.delayline.ops.cli.text.PendingText;
@@ -126,7 +127,7 @@ class PendingQueryTest {
     site.parked("overdue", in(-30));
     assertThat(list(NEXT_HOUR)).isEmpty();
 
-    site.hasReplicas = false;
+    site.setReplicas();
     site.committed =
         site.send(NOON, "delay-id=ancient", "delay-until=2020-01-01T00:00:00Z")
             .source()
@@ -142,10 +143,10 @@ class PendingQueryTest {
     site.output("orders", site.parked("delivered", in(-400)));
     assertThat(list(recent)).containsExactly("overdue");
 
-    site.topics.remove("orders");
+    site.kafka.deleteTopic("orders");
     assertThat(list(recent)).containsExactly("overdue");
 
-    site.topics.put("orders", List.of());
+    site.kafka.withTopics("orders");
     site.committed = site.send(in(-120), "delay-for=3d").source().origin().offset();
     assertThat(list(NEXT_HOUR)).containsExactly("overdue");
   }
@@ -175,17 +176,17 @@ class PendingQueryTest {
     assertThat(list(all)).containsExactly("ancient", "late");
 
     site.output("orders", ancient);
-    site.compacted.add("orders");
+    site.kafka.configure("orders", "cleanup.policy", "compact");
     assertThat(page(all, null, 10).notes())
         .singleElement()
         .asString()
         .contains("orders does not show");
 
-    site.hasReplicas = false;
+    site.setReplicas();
     assertThat(page(all, null, 10).complete()).as("with stopped replicas").isFalse();
 
-    site.hasReplicas = true;
-    site.compacted.clear();
+    site.setReplicas("replica:8080");
+    site.kafka.configure("orders", "cleanup.policy", "delete");
     site.parked("stuck", in(-3_000));
     assertThat(page(all, null, 10).notes()).singleElement().asString().contains("for a long time");
     assertThat(list(new PendingFilter(in(-3_100), in(60), null, null)))
@@ -215,7 +216,7 @@ class PendingQueryTest {
 
   @Test
   void saysWhyItCannotBeComplete() {
-    site.hasOpenTransaction = true;
+
     var key = new RowPartitionKey(in(901).getEpochSecond(), 0);
     site.table.editor().putRow(key, "a", new byte[0]);
     site.table
@@ -229,7 +230,10 @@ class PendingQueryTest {
             .source()
             .origin()
             .offset();
-    site.retainedSince = in(-60);
+    site.kafka.deleteBefore(PendingFixture.DELAY, PendingFixture.FIRST_OFFSET);
+    site.kafka.configure("delay", "retention.ms", "60000");
+    site.kafka.openTransactionAt(
+        PendingFixture.DELAY, site.send(NOON, "delay-for=1m").source().origin().offset());
 
     for (long tableBytes : List.of(0L, HUGE_TABLE)) {
       site.tableBytes = tableBytes;
@@ -250,7 +254,7 @@ class PendingQueryTest {
   @Test
   void listsTheTableWithoutKafka() {
     site.parked("kept", in(2_000));
-    site.isReachable = false;
+    site.kafka.fail("delay", new ServiceUnavailableException("No broker answered."));
     assertThat(page(NEXT_HOUR, null, 10).notes())
         .singleElement()
         .asString()
@@ -363,7 +367,7 @@ class PendingQueryTest {
   @ParameterizedTest
   @CsvSource({"4000, 4060, 0", "4190, 4210, 0", "4010, 5000, 0", "4010, 5000, " + HUGE_TABLE})
   void pagesListInlineMixedAndRegroupedMessagesOnce(int fromSecond, int toSecond, long tableBytes) {
-    site.hasSlices = true;
+    site.settings.put("DELAYLINE_S3_BUCKET", "bucket");
     site.tableBytes = tableBytes;
     List<DelayedMessage> all = site.tier.fill();
     all.addAll(site.tier.fillFiveMinutesLater());
@@ -390,7 +394,7 @@ class PendingQueryTest {
 
   @Test
   void aScanReadsTheSmallSlicesOfAnObjectTogether() {
-    site.hasSlices = true;
+    site.settings.put("DELAYLINE_S3_BUCKET", "bucket");
     int messages = site.tier.fill().size();
     assertThat(list(WEEK)).hasSize(messages);
     assertThat(site.tier.bucket.reads()).isEqualTo(site.tier.bucket.objects().size());
@@ -406,7 +410,7 @@ class PendingQueryTest {
   @ParameterizedTest
   @ValueSource(longs = {0, HUGE_TABLE})
   void readsAPromotedMixedSliceUntilOtherRowsHaveItsMessages(long tableBytes) {
-    site.hasSlices = true;
+    site.settings.put("DELAYLINE_S3_BUCKET", "bucket");
     site.tableBytes = tableBytes;
     Bundle mixed = site.tier.mixedRow();
     site.table

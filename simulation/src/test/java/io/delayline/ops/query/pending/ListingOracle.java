@@ -1,14 +1,10 @@
 package io.delayline.ops.query.pending;
 
-import io.delayline.adapter.aws.dynamodb.TestTable;
-import io.delayline.config.Config;
 import io.delayline.model.MessageId;
 import io.delayline.ops.base.MessageView;
-import io.delayline.ops.fact.stored.BundleReader;
-import io.delayline.ops.fact.stored.PromotionProgress;
-import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.table.InMemoryTable;
-import io.delayline.relay.headers.RecordDecoder;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.PendingWiring;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.SimTimeScale;
 import io.delayline.sim.harness.oracle.Guarantees;
@@ -17,7 +13,6 @@ import io.delayline.sim.harness.workload.SeriesWorkload;
 import io.delayline.sim.recovery.SimTableMaintenance;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,15 +41,15 @@ public final class ListingOracle {
       Instant at, List<TrackedRecord> messages, List<SeriesWorkload.Request> series) {}
 
   private final SimEnvironment env;
-  private final Config config;
+
   private final Random random;
   private final List<Omissions> omissions = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
   private int listings;
 
-  public ListingOracle(SimEnvironment env, Config config, Random random) {
+  public ListingOracle(SimEnvironment env, Random random) {
     this.env = env;
-    this.config = config;
+
     this.random = random;
   }
 
@@ -71,8 +66,7 @@ public final class ListingOracle {
     List<MessageView> listed = new ArrayList<>();
     var all = new PendingFilter(Instant.EPOCH, MessageId.LATEST_DUE, null, null);
     PendingPage page =
-        new PendingQuery(this::sources, 1L << 32)
-            .stream(all, null, 1_000_000, false, listed::add, _ -> {});
+        PendingWiring.query(ports()).stream(all, null, 1_000_000, false, listed::add, _ -> {});
     if (listed.stream().map(each -> List.of(each.origin(), each.due())).distinct().count()
         < listed.size()) {
       violations.add("a listing repeats a message: at " + now);
@@ -110,23 +104,10 @@ public final class ListingOracle {
     return env.catalog().numberAt(record.origin()).equals(Optional.of(record.number));
   }
 
-  private PendingSources sources() {
-    InstantSource wall = env.scheduler()::instant;
-    TestTable table = env.table();
-    var maintenance = new SimTableMaintenance(table, random);
-    var stores = new InMemoryTable(table.stores(), maintenance, env.catalog().intactObjects());
-    RecordDecoder decoder = config.recordDecoder();
-    return new PendingSources(
-        config,
-        table.stores(),
-        maintenance,
-        new BundleReader(env.catalog()::intactObjects),
-        config.tier().bucket().isPresent(),
-        PromotionProgress.read(table.checkpoints(), config, wall.instant()),
-        Withdrawals.forListing(stores, wall, config.parking().tickPeriod()),
-        record -> decoder.decode(record, record.timestamp()),
-        () -> new SimPendingKafka(env),
-        wall);
+  private InstallationPorts ports() {
+    var maintenance = new SimTableMaintenance(env.table(), random);
+    return env.cluster()
+        .ports(new InMemoryTable(env.table().stores(), maintenance, env.catalog().intactObjects()));
   }
 
   /** Call it at the end of the run. */

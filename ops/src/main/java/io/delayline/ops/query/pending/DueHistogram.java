@@ -1,4 +1,4 @@
-package io.delayline.ops.query.backlog;
+package io.delayline.ops.query.pending;
 
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.backlog.BacklogSummary;

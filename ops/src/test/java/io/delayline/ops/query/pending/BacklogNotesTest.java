@@ -1,4 +1,4 @@
-package io.delayline.ops.query.backlog;
+package io.delayline.ops.query.pending;
 
 import static io.delayline.codec.SampleMessages.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +10,6 @@ import io.delayline.feature.purge.PurgeRule;
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.ops.cli.text.BacklogText;
 import io.delayline.ops.fact.withdrawal.KnownPurges;
-import io.delayline.ops.query.pending.OverdueMessages;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;

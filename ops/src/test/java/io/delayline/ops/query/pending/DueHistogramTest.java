@@ -1,4 +1,4 @@
-package io.delayline.ops.query.backlog;
+package io.delayline.ops.query.pending;
 
 import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,20 +1,21 @@
-package io.delayline.ops.query.backlog;
+package io.delayline.ops.query.pending;
 
-import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
+import io.delayline.config.Config;
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.backlog.BacklogSummary;
+import io.delayline.feature.backlog.BurstForecast;
 import io.delayline.feature.backlog.CancelForecast;
 import io.delayline.feature.purge.PurgeRule;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.stored.PromotionProgress;
+import io.delayline.ops.fact.topic.GroupOffsets;
 import io.delayline.ops.fact.withdrawal.KnownPurges;
-import io.delayline.ops.query.pending.OverdueMessages;
-import io.delayline.ops.query.pending.PendingCounter;
-import io.delayline.ops.query.pending.PendingFilter;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.table.Table;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,8 +25,9 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** Reads a deployment's backlog counts and consumer lag. */
-public record BacklogQuery(DeploymentClient client) {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+public record BacklogQuery(
+    Table table, Cluster cluster, Config config, PendingCounter counter, InstantSource wall) {
+  private static final Duration FORECAST_RANGE = Duration.ofDays(31);
 
   /** Sums pending records and bytes by due time. */
   public BacklogSummary summary(Instant now) {
@@ -37,7 +39,7 @@ public record BacklogQuery(DeploymentClient client) {
   }
 
   private List<BacklogMinute> minutes(long from, long to) {
-    return client.table().backlog().read(from, to);
+    return table.stores().backlog().read(from, to);
   }
 
   /** Returns whether any record is counted in a minute that ends after this time. */
@@ -46,13 +48,24 @@ public record BacklogQuery(DeploymentClient client) {
   }
 
   /** Returns the delay topic partitions that have unsettled records, largest lag first. */
-  public List<ConsumerGroupLag.PartitionLag> laggingPartitions() {
-    var topics = client.config().topics();
-    return ConsumerGroupLag.of(client.kafka(), client.groupId(), topics.delayTopics(), TIMEOUT)
-        .stream()
-        .filter(partition -> partition.lag() > 0)
-        .sorted(Comparator.comparingLong(ConsumerGroupLag.PartitionLag::readableLag).reversed())
+  public List<BacklogReport.LaggingPartition> laggingPartitions() {
+    GroupOffsets offsets = GroupOffsets.read(cluster, config.topics().delayTopics());
+    return offsets.ranges().values().stream()
+        .filter(range -> offsets.lag(range) > 0)
+        .map(range -> BacklogReport.LaggingPartition.of(offsets, range))
+        .sorted(Comparator.comparingLong(BacklogReport.LaggingPartition::offsets).reversed())
         .toList();
+  }
+
+  /**
+   * Finds the minutes of the next month that so many replicas cannot deliver on time.
+   *
+   * @param replicaRate the messages that one replica delivers in a second
+   */
+  public BurstForecast bursts(int replicas, int replicaRate) {
+    Instant now = wall.instant();
+    long end = now.plus(FORECAST_RANGE).getEpochSecond();
+    return BurstForecast.of(minutes(now.getEpochSecond(), end), now, replicas, replicaRate);
   }
 
   /**
@@ -61,18 +74,18 @@ public record BacklogQuery(DeploymentClient client) {
    * @throws IllegalArgumentException unless the range has 1 to 1,500 steps of whole minutes
    */
   public DueHistogram histogram(Instant from, Instant to, Duration step) {
-    return DueHistogram.read(this::minutes, from, to, step, Instant.now());
+    return DueHistogram.read(this::minutes, from, to, step, wall.instant());
   }
 
   /** Like the other method, for one target. The counts have no targets, so it reads messages. */
   public DueHistogram histogram(Instant from, Instant to, Duration step, String topic) {
-    Instant now = Instant.now();
+    Instant now = wall.instant();
     List<String> warnings = new ArrayList<>();
     BiFunction<Long, Long, List<BacklogMinute>> search =
         (first, end) -> {
           Instant start = Instant.ofEpochSecond(Math.max(first, now.getEpochSecond()));
           var filter = new PendingFilter(start, Instant.ofEpochSecond(end), topic, null);
-          var counts = new PendingCounter(client).byMinute(filter);
+          var counts = counter.byMinute(filter);
           warnings.addAll(counts.notes());
           return counts.minutes();
         };
@@ -92,11 +105,11 @@ public record BacklogQuery(DeploymentClient client) {
     List<BacklogReport.LaggingPartition> lag = null;
     String lagError = null;
     try {
-      lag = laggingPartitions().stream().map(BacklogReport.LaggingPartition::of).toList();
+      lag = laggingPartitions();
     } catch (ConfigurationException | ServiceUnavailableException e) {
       lagError = e.getMessage();
     }
-    Optional<PromotionProgress> progress = client.progress();
+    Optional<PromotionProgress> progress = PromotionProgress.read(table.checkpoints(), config, now);
     Optional<Duration> lateness = queueLateness.get();
     boolean mayBeStalled =
         (lag != null && lag.stream().anyMatch(partition -> partition.offsets() > 0))
@@ -106,7 +119,7 @@ public record BacklogQuery(DeploymentClient client) {
                 .isPresent();
     OverdueMessages overdue =
         lagError == null && (mayBeStalled || lateness.isPresent())
-            ? new PendingCounter(client).overdue(null, lateness)
+            ? counter.overdue(null, lateness)
             : OverdueMessages.NONE;
     return new BacklogReport(
         now,
@@ -120,7 +133,7 @@ public record BacklogQuery(DeploymentClient client) {
         CancelForecast.warning(minutes, now).orElse(null),
         summary
             .last()
-            .flatMap(_ -> purgeNote(KnownPurges.read(client.table().purges()::read)))
+            .flatMap(_ -> purgeNote(KnownPurges.read(table.stores().purges()::read)))
             .orElse(null),
         BacklogSummary.ACCURACY_NOTE);
   }

@@ -1,9 +1,10 @@
-package io.delayline.ops.query.backlog;
+package io.delayline.ops.query.pending;
 
-import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
 import io.delayline.feature.backlog.BacklogSummary;
 import io.delayline.ops.fact.stored.PromotionProgress;
-import io.delayline.ops.query.pending.OverdueMessages;
+import io.delayline.ops.fact.topic.GroupOffsets;
+import io.delayline.ops.source.GroupCommit;
+import io.delayline.ops.source.PartitionRange;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -54,13 +55,15 @@ public record BacklogReport(
       long offsets,
       long behindTransactions,
       @Nullable Long committed) {
-    static LaggingPartition of(ConsumerGroupLag.PartitionLag lag) {
+    static LaggingPartition of(GroupOffsets group, PartitionRange range) {
+      long hidden = Math.min(group.lag(range), range.end() - range.stableEnd());
+      GroupCommit commit = group.commits().get(range.partition());
       return new LaggingPartition(
-          lag.topic(),
-          lag.partition(),
-          lag.readableLag(),
-          lag.behindTransactions(),
-          lag.committed().isPresent() ? lag.committed().getAsLong() : null);
+          range.partition().topic(),
+          range.partition().partition(),
+          group.lag(range) - hidden,
+          hidden,
+          commit == null ? null : commit.offsets().next());
     }
   }
 }
