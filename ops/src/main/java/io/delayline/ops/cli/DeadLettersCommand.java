@@ -92,7 +92,7 @@ public final class DeadLettersCommand {
               client.ports().wall());
       DeadLetterPage page = query.summary(options.toFilter(now), limit, now).oldestFirst();
       if (page.letters().isEmpty()) {
-        TopicWarning.printIfMistyped(client, options.topic());
+        TopicWarning.printIfMistyped(client.ports().cluster(), options.topic());
       }
       Map<RecordOrigin, RecordView> contents = payload ? query.contents(page) : Map.of();
       ObjectNode json = QueryJson.MAPPER.valueToTree(page);

@@ -4,7 +4,6 @@ import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.base.terminal.StandardOutput;
 import io.delayline.ops.base.terminal.TerminalText;
 import io.delayline.ops.cli.text.PendingText;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.query.pending.MessageExport;
 import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.ops.wiring.PendingWiring;
@@ -38,14 +37,13 @@ public final class ExportCommand implements Callable<Integer> {
   public Integer call() {
     MessageExport.ExportResult result;
     try (var progress = ProgressReporter.start("Exporting");
-        DeploymentClient client = connection.createClient();
+        InstallationPorts ports = connection.open();
         var out = new StandardOutput()) {
-      InstallationPorts ports = client.ports();
       result =
           PendingWiring.export(ports, out::println)
               .run(selection.topic(), selection.key(), progress::update);
       if (result.messages() + result.series() == 0) {
-        TopicWarning.printIfMistyped(client, selection.topic());
+        TopicWarning.printIfMistyped(ports.cluster(), selection.topic());
       }
     }
     PendingText.summary(result)

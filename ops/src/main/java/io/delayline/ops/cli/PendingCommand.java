@@ -8,7 +8,6 @@ import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.base.terminal.StandardOutput;
 import io.delayline.ops.base.terminal.TerminalText;
 import io.delayline.ops.cli.text.PendingText;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.query.pending.PendingFilter;
 import io.delayline.ops.query.pending.PendingPage;
 import io.delayline.ops.wiring.InstallationPorts;
@@ -91,8 +90,7 @@ public final class PendingCommand implements Callable<Integer> {
             selection.topic(),
             selection.key());
     try (var progress = ProgressReporter.start("Listing pending messages");
-        DeploymentClient client = connection.createClient()) {
-      InstallationPorts ports = client.ports();
+        InstallationPorts ports = connection.open()) {
 
       PendingPage page;
       try (var out = new StandardOutput()) {
@@ -105,7 +103,7 @@ public final class PendingCommand implements Callable<Integer> {
         }
       }
       if (shown == 0) {
-        TopicWarning.printIfMistyped(client, selection.topic());
+        TopicWarning.printIfMistyped(ports.cluster(), selection.topic());
       }
       if (!output.isJson()) {
         boolean hasLater = to == null && PendingWiring.backlog(ports).hasRecordsAfter(page.to());

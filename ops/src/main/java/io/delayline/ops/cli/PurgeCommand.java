@@ -7,7 +7,6 @@ import io.delayline.ops.action.purge.PurgeView;
 import io.delayline.ops.action.purge.ReplicaConfirmation;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.cli.text.PurgeText;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.topic.PurgeRange;
 import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.ops.wiring.PurgeWiring;
@@ -96,13 +95,12 @@ final class PurgeCommand implements Callable<Integer> {
               + " use 'purge list' or 'purge undo ID'.");
     }
     PurgeRange range = PurgeRange.parse(topic, from, to, Instant.now());
-    try (DeploymentClient client = connection.createClient()) {
-      InstallationPorts ports = client.ports();
+    try (InstallationPorts ports = connection.open()) {
       if (ports.own().config().topics().delayTopics().contains(topic)) {
         throw new IllegalArgumentException(
             topic + " is a delay topic. Name the target: the value of the header delay-topic.");
       }
-      TopicWarning.printIfMistyped(client, topic);
+      TopicWarning.printIfMistyped(ports.cluster(), topic);
       PurgeEditor editor = PurgeWiring.editor(ports);
       PurgePreview preview;
       try (var _ = ProgressReporter.start("Counting the messages")) {

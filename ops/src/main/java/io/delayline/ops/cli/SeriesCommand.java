@@ -6,14 +6,14 @@ import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.cli.text.ChangeText;
 import io.delayline.ops.cli.text.RecordText;
 import io.delayline.ops.cli.text.SeriesText;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.series.SeriesPage;
 import io.delayline.ops.fact.series.SeriesQuery;
 import io.delayline.ops.fact.series.SeriesView;
 import io.delayline.ops.fact.series.StoredSeries;
 import io.delayline.ops.wiring.ChangeWiring;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.SeriesWiring;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,8 +59,8 @@ public final class SeriesCommand {
         description = "The delay-id of the series.")
     String id = "";
 
-    Optional<StoredSeries> latest(DeploymentClient client) {
-      return client.ids(Duration.ZERO).latestSeries(topic, id);
+    Optional<StoredSeries> latest(InstallationPorts ports) {
+      return SeriesWiring.ids(ports).latestSeries(topic, id);
     }
   }
 
@@ -79,18 +79,18 @@ public final class SeriesCommand {
       @Mixin ConnectionOptions connection) {
     requireRange("--limit", page.limit, MAX_LISTED);
     try (var _ = ProgressReporter.start("Reading series");
-        DeploymentClient client = connection.createClient()) {
+        InstallationPorts ports = connection.open()) {
       List<SeriesView> found = new ArrayList<>();
       String cursor = page.after;
       do {
         SeriesPage part =
-            SeriesQuery.of(client)
+            SeriesWiring.query(ports)
                 .page(Optional.ofNullable(topic), onlyOverdue, cursor, page.limit - found.size());
         found.addAll(part.series());
         cursor = part.next();
       } while (cursor != null && found.size() < page.limit);
       if (found.isEmpty()) {
-        TopicWarning.printIfMistyped(client, topic);
+        TopicWarning.printIfMistyped(ports.cluster(), topic);
       }
       var result = new SeriesPage(found, cursor);
       output.print(result, SeriesText.list(result, onlyOverdue));
@@ -130,15 +130,15 @@ public final class SeriesCommand {
       @Mixin ConnectionOptions connection) {
     requireRange("--next", count, MAX_OCCURRENCES);
     try (var _ = ProgressReporter.start("Reading the series");
-        DeploymentClient client = connection.createClient()) {
-      Optional<StoredSeries> stored = name.latest(client);
+        InstallationPorts ports = connection.open()) {
+      Optional<StoredSeries> stored = name.latest(ports);
       if (stored.isEmpty()) {
         output.print(
             new ShownSeries(false, null, null), List.of("NOT FOUND: " + SeriesQuery.NOT_FOUND));
         return 1;
       }
-      SeriesView series = SeriesQuery.of(client).view(stored.get(), count);
-      RecordView content = payload ? content(client, stored.get()) : null;
+      SeriesView series = SeriesWiring.query(ports).view(stored.get(), count);
+      RecordView content = payload ? content(ports, stored.get()) : null;
       List<String> lines = new ArrayList<>(SeriesText.details(series));
       if (payload) {
         lines.addAll(
@@ -152,9 +152,10 @@ public final class SeriesCommand {
   }
 
   /** Returns null if the series has ended, or intake has not stored its definition yet. */
-  private static @Nullable RecordView content(DeploymentClient client, StoredSeries series) {
-    return client
+  private static @Nullable RecordView content(InstallationPorts ports, StoredSeries series) {
+    return ports
         .table()
+        .stores()
         .idIndex()
         .definition(series.state().definition())
         .map(definition -> RecordView.of(definition.source(), true))
@@ -179,11 +180,11 @@ public final class SeriesCommand {
           Duration timeout,
       @Mixin QueryResultPrinter output,
       @Mixin ConnectionOptions connection) {
-    try (DeploymentClient client = connection.createClient()) {
+    try (InstallationPorts ports = connection.open()) {
       Optional<StoredSeries> running =
-          name.latest(client).filter(series -> series.isStoppable(Instant.now()));
+          name.latest(ports).filter(series -> series.isStoppable(ports.wall().instant()));
       if (running.isPresent() && !confirmed) {
-        output.printText(SeriesText.details(SeriesQuery.of(client).view(running.get(), 1)));
+        output.printText(SeriesText.details(SeriesWiring.query(ports).view(running.get(), 1)));
         if (!Confirmation.ask("Stop this series?", "Add --yes.")) {
           output.printText(List.of("Nothing was changed."));
           return 1;
@@ -191,7 +192,7 @@ public final class SeriesCommand {
       }
       try (var _ = ProgressReporter.start("Waiting for the result")) {
         ChangeResult result =
-            ChangeWiring.service(client.ports(), timeout, _ -> {}).stopSeries(name.topic, name.id);
+            ChangeWiring.service(ports, timeout, _ -> {}).stopSeries(name.topic, name.id);
         output.print(result, ChangeText.lines(result));
         return result.outcome().isSuccess() ? 0 : 1;
       }

@@ -1,8 +1,8 @@
 package io.delayline.ops.cli;
 
 import io.delayline.ops.base.terminal.TerminalText;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.id.TypingMistakes;
+import io.delayline.ops.source.Cluster;
 import org.jspecify.annotations.Nullable;
 
 /** Names a mistyped target topic, for which a command would otherwise just find nothing. */
@@ -12,9 +12,9 @@ final class TopicWarning {
   /**
    * @param topic null if the command selects all targets
    */
-  static void printIfMistyped(DeploymentClient client, @Nullable String topic) {
+  static void printIfMistyped(Cluster cluster, @Nullable String topic) {
     if (topic != null) {
-      TypingMistakes.in(client.ports().cluster(), topic, "")
+      TypingMistakes.in(cluster, topic, "")
           .forEach(mistake -> System.err.println("warning  " + TerminalText.line(mistake)));
     }
   }

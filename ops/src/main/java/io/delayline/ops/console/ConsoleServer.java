@@ -58,7 +58,7 @@ public final class ConsoleServer implements AutoCloseable {
     var changes = new ConsoleAuditLog(System.out);
     var schedule = new ScheduleApi(client.ports(), monitor, options.replicaRate());
     var messages = new MessageApi(client, options.showPayloads(), changes);
-    var series = new SeriesApi(client, changes);
+    var series = new SeriesApi(client.ports(), changes);
     var deadLetters =
         new DeadLetterApi(
             new DeadLetterQuery(

@@ -13,7 +13,6 @@ import io.delayline.model.ApplicationId;
 import io.delayline.model.PrintableText;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.base.ConcurrentReads;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.withdrawal.KnownPurges;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.order.RecordPosition;
@@ -57,10 +56,6 @@ public record SeriesQuery(
   private static final Duration PAGE_TIME = Duration.ofSeconds(5);
 
   /** Returns a query for one page. It reads the cancel log and the purge rules once. */
-  public static SeriesQuery of(DeploymentClient client) {
-    return of(client.table().idIndex(), client.arrivals(), InstantSource.system());
-  }
-
   public static SeriesQuery of(SeriesStore index, Withdrawals arrivals, InstantSource wall) {
     return new SeriesQuery(
         index, arrivals::hasCancel, arrivals::purges, arrivals::writeOrder, wall);
