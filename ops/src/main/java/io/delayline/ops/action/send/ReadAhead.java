@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
-import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +67,8 @@ final class ReadAhead {
     try {
       batch.add(lines.take());
     } catch (InterruptedException e) {
-      throw new InterruptException(e);
+      Thread.currentThread().interrupt();
+      throw new BadInputException.UnreadableInputException("The command was interrupted.", e);
     }
     lines.drainTo(batch, max - 1);
     room.release(batch.stream().mapToInt(Line::kib).sum());
