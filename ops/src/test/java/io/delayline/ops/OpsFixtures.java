@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
+import io.delayline.config.Config;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
@@ -88,7 +89,9 @@ public final class OpsFixtures {
 
   /** The settings of replicas that have always had those of the command. */
   public static SettingsTimeline sharedSettings(Map<String, String> own) {
-    return recordedSettings(own, List.of(CommandSettings.of(own).config().recordedValues()));
+    Config config = CommandSettings.of(own).config();
+    Config resolved = config.withCancellation(config.cancellation().mode(), config);
+    return recordedSettings(own, List.of(resolved.recordedValues()));
   }
 
   /** What a command learns from a journal in which replicas have recorded these settings. */
