@@ -1,14 +1,11 @@
 package io.delayline.dev;
 
-import io.delayline.adapter.kafka.KafkaSettings;
-import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
-import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
+import io.delayline.config.ConfigSources;
 import io.delayline.model.PrintableText;
 import io.delayline.ops.base.EnvironmentDiscoveryFile;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.settings.CommandSettings;
+import io.delayline.ops.source.KafkaCluster;
 import io.delayline.runtime.ConfigurationException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,8 +15,6 @@ import java.util.stream.Stream;
 record ExistingCluster(String bootstrap) {
   /** Terraform allows no dot in a name, so {@code dev} never takes an installation's records. */
   static final String GROUP = "delayline.local";
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   ExistingCluster {
     if (!bootstrap.matches("[^\\s,:/][^\\s,/]*:\\d{1,5}(,[^\\s,/]+:\\d{1,5})*")) {
@@ -41,15 +36,16 @@ record ExistingCluster(String bootstrap) {
   void requireUnused(Map<String, String> environment) {
     Map<String, String> settings = new HashMap<>(environment);
     settings.put(EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS, bootstrap);
-    try (DeploymentClient client = DeploymentClient.create(null, settings)) {
-      KafkaSettings kafka = client.kafka();
-      OperatorClients.requireReachable(kafka, TIMEOUT);
+    ConfigSources sources = ConfigSources.load(Optional.empty(), settings);
+    sources.configureAwsSdk();
+    CommandSettings own = CommandSettings.of(sources.settings());
+    try (var kafka = new KafkaCluster(own::kafka, () -> GROUP, 0)) {
       Optional<String> other =
           Stream.concat(
-                  Stream.of("delayline", client.config().topics().groupId())
+                  Stream.of("delayline", own.config().topics().groupId())
                       .filter(group -> hasMembers(kafka, group)),
-                  client.config().topics().delayTopics().stream()
-                      .flatMap(topic -> ConsumerGroupLag.groupsOf(kafka, topic).stream()))
+                  own.config().topics().delayTopics().stream()
+                      .flatMap(topic -> kafka.groupsOf(topic).stream()))
               .filter(group -> !group.equals(GROUP))
               .findFirst();
       if (other.isPresent()) {
@@ -65,7 +61,7 @@ record ExistingCluster(String bootstrap) {
     }
   }
 
-  private static boolean hasMembers(KafkaSettings kafka, String group) {
-    return !ConsumerGroupMembers.of(kafka, group, 0, TIMEOUT).addresses().isEmpty();
+  private static boolean hasMembers(KafkaCluster kafka, String group) {
+    return !kafka.membersOf(group).addresses().isEmpty();
   }
 }

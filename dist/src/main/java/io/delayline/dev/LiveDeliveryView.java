@@ -1,11 +1,12 @@
 package io.delayline.dev;
 
 import io.delayline.ops.base.Deadline;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.query.watch.DeliveryTableFormatter;
-import io.delayline.ops.query.watch.DeliveryWatcher;
 import io.delayline.ops.query.watch.RouteLabeler;
+import io.delayline.ops.query.watch.TopicWatcher;
 import io.delayline.ops.query.watch.WatchedRecord;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.WatchWiring;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -25,25 +26,26 @@ final class LiveDeliveryView {
   /** Further records of one poll are summarized in one line. */
   private static final int MAX_ROWS = 20;
 
-  private final DeploymentClient client;
+  private final InstallationPorts ports;
   private final boolean demo;
   private final RelayWarnings warnings;
   private final TimeoutRetrier retrier;
   private final DeliveryTableFormatter table;
-  private final DeliveryWatcher watcher;
+  private final List<String> failures = new ArrayList<>();
+  private final TopicWatcher watcher;
 
   /** Starts to watch the target and dead-letter topics, and every topic that is created later. */
   LiveDeliveryView(
-      DeploymentClient client, DevOptions options, RelayWarnings warnings, TimeoutRetrier retrier) {
+      InstallationPorts ports, DevOptions options, RelayWarnings warnings, TimeoutRetrier retrier) {
     this.retrier = retrier;
-    this.client = client;
+    this.ports = ports;
     this.demo = options.demo();
     this.warnings = warnings;
-    var limits = client.config().shortDelay().limits();
+    var limits = ports.own().config().shortDelay().limits();
     this.table = new DeliveryTableFormatter(ZoneId.systemDefault(), new RouteLabeler(limits));
     Set<String> topics = new HashSet<>(options.targets());
-    topics.addAll(client.config().deadLetterTopics());
-    this.watcher = new DeliveryWatcher(client, topics);
+    topics.addAll(ports.own().config().deadLetterTopics());
+    this.watcher = WatchWiring.withNewTopics(ports, topics, failures::add);
   }
 
   void run() {
@@ -62,13 +64,13 @@ final class LiveDeliveryView {
 
   /** Returns the IDs of the records sent. */
   private Set<String> sendSamples() {
-    var samples = DemoRecords.at(Instant.now(), client.config());
+    var samples = DemoRecords.at(Instant.now(), ports.own().config());
     if (samples.isEmpty()) {
       System.out.println(
           "Sent no sample records, because your settings allow none of their targets.");
       return Set.of();
     }
-    client.produce(samples);
+    ports.cluster().produce(samples);
     System.out.println(
         "Sent " + samples.size() + " sample records; they arrive within 40 seconds.");
     return samples.stream().map(DemoRecords::id).collect(Collectors.toCollection(HashSet::new));
@@ -90,8 +92,8 @@ final class LiveDeliveryView {
   }
 
   private List<WatchedRecord> show() {
-    List<String> failures = new ArrayList<>();
-    List<WatchedRecord> batch = watcher.pollFor(POLL, failures);
+    failures.clear();
+    List<WatchedRecord> batch = watcher.pollFor(POLL, WatchedRecord::isFromRelay);
     warnings.poll(failures).forEach(System.out::println);
     table.rows(batch, MAX_ROWS).forEach(System.out::println);
     return batch;

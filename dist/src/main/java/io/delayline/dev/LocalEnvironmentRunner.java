@@ -11,10 +11,10 @@ import io.delayline.local.process.RelayJar;
 import io.delayline.ops.base.EnvironmentDiscoveryFile;
 import io.delayline.ops.base.TopicSpec;
 import io.delayline.ops.base.terminal.ProgressReporter;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.console.ConsoleOptions;
 import io.delayline.ops.console.ConsoleServer;
-import io.delayline.ops.source.TopicAdmin;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.wiring.InstallationPorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -73,12 +73,12 @@ final class LocalEnvironmentRunner {
       World world =
           retrier.call("The services' start", () -> resources.open(() -> startWorld(data.path())));
       Map<String, String> settings = relaySettings(world);
-      DeploymentClient client = resources.open(() -> DeploymentClient.create(null, settings));
-      options.requireTargetsOutside(client.config().topics());
+      InstallationPorts installation = resources.open(() -> InstallationPorts.open(settings));
+      options.requireTargetsOutside(installation.own().config().topics());
 
       progress.update("creating topics");
       retrier.run("The setup", () -> world.setUp(jar, settings));
-      retrier.run("Creating the target topics", () -> createTargets(client));
+      retrier.run("Creating the target topics", () -> createTargets(installation.cluster()));
 
       LocalReplicaGroup replicas =
           resources.open(() -> LocalReplicaGroup.start(world, jar, ports.http(), settings));
@@ -86,19 +86,23 @@ final class LocalEnvironmentRunner {
       progress.update("opening the console and the topics");
       ConfigSources.configureAwsSdk(settings);
       ConsoleServer console =
-          resources.open(() -> ConsoleServer.start(client, ConsoleOptions.local(ports.console())));
+          resources.open(
+              () -> ConsoleServer.start(installation, ConsoleOptions.local(ports.console())));
       // Opened before the banner, so that it sees what the user does after reading the banner.
       var warnings = new RelayWarnings(replicas.logs(data.path()));
       LiveDeliveryView view =
           retrier.call(
-              "Opening the topics", () -> new LiveDeliveryView(client, options, warnings, retrier));
+              "Opening the topics",
+              () -> new LiveDeliveryView(installation, options, warnings, retrier));
 
       // For a replica that the user adds.
       settings.put("DELAYLINE_HTTP_PORT", String.valueOf(Ports.free()));
       resources.open(() -> EnvironmentDiscoveryFile.write(directory, settings));
       String replicaCommand = RelayEnvFile.write(data.path(), settings).command(jar);
       new StartupBanner(world, options, replicas.http(), console.uri(), data.path(), replicaCommand)
-          .print(client.config().topics(), Duration.ofNanos(System.nanoTime() - startNanos));
+          .print(
+              installation.own().config().topics(),
+              Duration.ofNanos(System.nanoTime() - startNanos));
       replicas.reportExits(resources);
       return view;
     }
@@ -144,12 +148,10 @@ final class LocalEnvironmentRunner {
     return settings;
   }
 
-  private void createTargets(DeploymentClient client) {
-    try (TopicAdmin admin = client.topics()) {
-      options.topics().forEach(topic -> admin.create(topic, Map.of()));
-      for (String name : options.demoTopics()) {
-        admin.create(new TopicSpec(name, TopicSpec.DEFAULT_PARTITIONS), Topics.LOG_APPEND_TIME);
-      }
+  private void createTargets(Cluster cluster) {
+    options.topics().forEach(topic -> cluster.create(topic, Map.of()));
+    for (String name : options.demoTopics()) {
+      cluster.create(new TopicSpec(name, TopicSpec.DEFAULT_PARTITIONS), Topics.LOG_APPEND_TIME);
     }
   }
 

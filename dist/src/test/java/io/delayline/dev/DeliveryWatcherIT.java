@@ -8,8 +8,10 @@ import io.delayline.local.KafkaBroker;
 import io.delayline.local.Topics;
 import io.delayline.local.drill.KafkaClients;
 import io.delayline.ops.base.Deadline;
-import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.query.watch.DeliveryWatcher;
+import io.delayline.ops.query.watch.TopicWatcher;
+import io.delayline.ops.query.watch.WatchedRecord;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.WatchWiring;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -50,25 +52,23 @@ class DeliveryWatcherIT {
   @TempDir private Path directory;
   private KafkaBroker broker;
   private Admin admin;
-  private DeploymentClient client;
-  private DeliveryWatcher watcher;
+  private InstallationPorts ports;
+  private TopicWatcher watcher;
 
   @BeforeEach
   void start() {
     broker = KafkaBroker.start(directory.resolve("1"), new BrokerOptions(0, 0, WITH_ACLS));
     admin = new KafkaClients(broker.bootstrap()).admin();
-    client =
-        DeploymentClient.create(
-            null, Map.of("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", broker.bootstrap()));
+    ports = InstallationPorts.open(Map.of("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", broker.bootstrap()));
     create("orders");
-    watcher = new DeliveryWatcher(client, List.of("orders"));
+    watcher = WatchWiring.withNewTopics(ports, List.of("orders"), warnings::add);
     create("other");
   }
 
   @AfterEach
   void stop() {
     watcher.close();
-    client.close();
+    ports.close();
     admin.close();
     broker.close();
   }
@@ -148,7 +148,9 @@ class DeliveryWatcherIT {
   }
 
   private void pollFor(Duration time) {
-    watcher.pollFor(time, warnings).forEach(arrival -> shown.add(arrival.record().topic()));
+    watcher
+        .pollFor(time, WatchedRecord::isFromRelay)
+        .forEach(arrival -> shown.add(arrival.record().origin().topic()));
   }
 
   private void create(String topic) {
@@ -158,7 +160,7 @@ class DeliveryWatcherIT {
   private void send(String topic) {
     var record = new ProducerRecord<byte[], byte[]>(topic, new byte[20]);
     record.headers().add("delayed-until", "1".getBytes(UTF_8));
-    client.produce(List.of(record));
+    ports.cluster().produce(List.of(record));
   }
 
   private void invertByte(String topic, int position) throws IOException {

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.Route;
 import io.delayline.ops.base.terminal.CommandRunner;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.settings.CommandSettings;
+import io.delayline.ops.wiring.InstallationPorts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +18,7 @@ class DemoRecordsTest {
   private static final Instant NOW = Instant.parse("2026-11-30T12:00:00Z");
 
   private final List<ProducerRecord<byte[], byte[]>> samples =
-      DemoRecords.at(NOW, DeploymentClient.readConfig(Map.of()));
+      DemoRecords.at(NOW, CommandSettings.of(Map.of()).config());
 
   @Test
   void hasTwelveDistinctIds() {
@@ -44,7 +45,7 @@ class DemoRecordsTest {
             "DELAYLINE_TOPIC_TARGETS",
             "billing=invoices; shop=orders");
 
-    assertThat(DemoRecords.at(NOW, DeploymentClient.readConfig(settings)))
+    assertThat(DemoRecords.at(NOW, CommandSettings.of(settings).config()))
         .extracting(sample -> sample.topic() + " " + header(sample, "delay-topic"))
         .containsOnly("shop orders");
   }
@@ -63,8 +64,8 @@ class DemoRecordsTest {
   }
 
   private static Route route(Duration delay) {
-    try (var client = DeploymentClient.create(null, TimingProfile.SCALED.settings())) {
-      var delays = client.config().shortDelay();
+    try (var ports = InstallationPorts.open(TimingProfile.SCALED.settings())) {
+      var delays = ports.own().config().shortDelay();
       return Route.of(
           NOW.plus(delay), NOW, new Route.Limits(delays.lead(), delays.shortDelayMax()));
     }

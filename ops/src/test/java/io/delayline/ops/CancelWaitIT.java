@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.drill.Site;
 import io.delayline.ops.base.QueryJson;
-import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.query.overview.InstallationMonitor;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.OverviewWiring;
 import io.delayline.testkit.PromotedSite;
 import java.time.Duration;
 import java.time.Instant;
@@ -196,8 +196,8 @@ class CancelWaitIT {
   }
 
   private static void awaitOverview(InProcessCli cli, Consumer<JsonNode> assertion) {
-    try (var client = DeploymentClient.create(null, cli.environment());
-        var monitor = InstallationMonitor.start(client, List.of())) {
+    try (var ports = InstallationPorts.open(cli.environment());
+        var monitor = OverviewWiring.startMonitor(ports, List.of())) {
       Awaitility.await()
           .atMost(TIMEOUT)
           .untilAsserted(() -> assertion.accept(QueryJson.MAPPER.valueToTree(monitor.overview())));

@@ -80,7 +80,7 @@ class IdCommandsIT {
     site.awaitServing(List.of(site.start(settings)));
     cli = new InProcessCli(site.environment()).with(settings);
     client = DeploymentClient.create(null, cli.environment());
-    console = ConsoleServer.start(client, ConsoleOptions.local(0));
+    console = ConsoleServer.start(client.ports(), ConsoleOptions.local(0));
   }
 
   @AfterAll

@@ -108,9 +108,7 @@ public final class OpsFixtures {
   }
 
   public static RecordDecoder decoder() {
-    try (var client = offlineClient(Map.of())) {
-      return client.config().recordDecoder();
-    }
+    return CommandSettings.of(Map.of()).config().recordDecoder();
   }
 
   public static DeadLetterMetadata metadata(SourceRecord letter) {

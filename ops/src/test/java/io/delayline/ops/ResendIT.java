@@ -13,14 +13,13 @@ import io.delayline.local.drill.Site;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.action.change.ChangeOutcome;
-import io.delayline.ops.action.resend.DeadLetterActions;
 import io.delayline.ops.action.resend.HeaderOverrides;
 import io.delayline.ops.action.resend.ResendResult;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.deadletter.DeadLetterFilter;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
-import io.delayline.ops.fact.deadletter.DeadLetters;
 import io.delayline.ops.wiring.ChangeWiring;
+import io.delayline.ops.wiring.DeadLetterWiring;
 import io.delayline.testkit.PromotedSite;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,11 +118,10 @@ class ResendIT {
             .atMost(TIMEOUT)
             .until(
                 () ->
-                    new DeadLetters(client.ports().cluster(), client::deadLetterTopics)
-                        .find(all).all().stream()
-                            .filter(letter -> letter.origin().equals(origin))
-                            .map(DeadLetterMetadata::position)
-                            .toList(),
+                    DeadLetterWiring.letters(client.ports()).find(all).all().stream()
+                        .filter(letter -> letter.origin().equals(origin))
+                        .map(DeadLetterMetadata::position)
+                        .toList(),
                 found -> !found.isEmpty());
     return new DeadLetterFilter(
         positions, Optional.empty(), List.of(), Optional.empty(), Optional.empty());
@@ -131,7 +129,7 @@ class ResendIT {
 
   private static void resendDespiteNewerMessage(String origin, Map<String, String> set) {
     var overrides = new HeaderOverrides(set, Set.of());
-    var query = new DeadLetterActions(client);
+    var query = DeadLetterWiring.actions(client.ports());
     DeadLetterFilter letter = awaitDeadLetter(origin);
     assertThat(query.resend(letter, overrides, _ -> {}))
         .extracting(
@@ -238,7 +236,7 @@ class ResendIT {
                 records.delay(message, Schedule.after(Duration.ofDays(900)).withId("skewed")),
                 now + 4_000));
     send(stamped(records.cancel(orders, message.key(), "skewed"), now));
-    var query = new DeadLetterActions(client);
+    var query = DeadLetterWiring.actions(client.ports());
     var overrides = new HeaderOverrides(Map.of("delay-for", "1d"), Set.of());
     assertThat(query.resend(awaitDeadLetter(rejected), overrides, _ -> {}).warnings())
         .singleElement()
@@ -335,10 +333,7 @@ class ResendIT {
     assertThat(cli.run(1, send + " --dry-run")).contains("TARGET_REFUSED", "from 100000");
     Matcher sent = Pattern.compile("Sent (\\S+)").matcher(cli.run(1, send));
     assertThat(sent.find()).isTrue();
-    assertThat(
-            new DeadLetters(client.ports().cluster(), client::deadLetterTopics)
-                .find(awaitDeadLetter(sent.group(1)))
-                .all())
+    assertThat(DeadLetterWiring.letters(client.ports()).find(awaitDeadLetter(sent.group(1))).all())
         .map(DeadLetterMetadata::code)
         .containsExactly("TARGET_REFUSED");
   }

@@ -1,13 +1,12 @@
 package io.delayline.loadtest.baseline;
 
-import io.delayline.ops.source.TopicScanner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Reads the last 15 minutes of a topic with a plain consumer, as a baseline for a listing. */
@@ -19,13 +18,23 @@ public final class TopicRead {
     Map<String, Object> settings = Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, arguments[0]);
     var bytes = new ByteArrayDeserializer();
     try (var consumer = new KafkaConsumer<>(settings, bytes, bytes)) {
-      var records = new AtomicLong();
-      var _ =
-          new TopicScanner(consumer, arguments[1])
-              .read(
-                  Optional.of(Instant.now().minus(Duration.ofMinutes(15))),
-                  TopicScanner.ScanLimit.NONE,
-                  _ -> records.incrementAndGet() > 0);
+      long since = Instant.now().minus(Duration.ofMinutes(15)).toEpochMilli();
+      Map<TopicPartition, Long> times =
+          consumer.partitionsFor(arguments[1]).stream()
+              .collect(
+                  Collectors.toMap(
+                      each -> new TopicPartition(each.topic(), each.partition()), _ -> since));
+      Map<TopicPartition, Long> ends = consumer.endOffsets(times.keySet());
+      consumer.assign(times.keySet());
+      consumer
+          .offsetsForTimes(times)
+          .forEach((key, first) ->
+              consumer.seek(key, first == null ? ends.getOrDefault(key, 0L) : first.offset()));
+      long records = 0;
+      while (ends.entrySet().stream()
+          .anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
+        records += consumer.poll(Duration.ofMillis(500)).count();
+      }
       System.out.println(records + " records");
     }
   }

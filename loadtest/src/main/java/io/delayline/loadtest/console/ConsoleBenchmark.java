@@ -9,9 +9,9 @@ import io.delayline.ops.base.Deadline;
 import io.delayline.ops.base.QueryJson;
 import io.delayline.ops.base.terminal.CommandRunner;
 import io.delayline.ops.base.terminal.ProgressReporter;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.console.ConsoleOptions;
 import io.delayline.ops.console.ConsoleServer;
+import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.ops.wiring.PendingWiring;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.Counter;
@@ -83,27 +83,27 @@ public final class ConsoleBenchmark implements Callable<Integer> {
       settings.put("DELAYLINE_HISTORY", "on");
       site.awaitServing(List.of(site.start(settings)));
       ConfigSources.configureAwsSdk(settings);
-      try (var client = DeploymentClient.create(null, settings)) {
-        load(dataset, client);
-        return measureAll(views(dataset), client) ? 0 : 1;
+      try (var ports = InstallationPorts.open(settings)) {
+        load(dataset, ports);
+        return measureAll(views(dataset), ports) ? 0 : 1;
       }
     }
   }
 
-  private void load(ConsoleDataset dataset, DeploymentClient client) {
+  private void load(ConsoleDataset dataset, InstallationPorts ports) {
     try (var _ = ProgressReporter.start("Parking %,d records".formatted(parked))) {
       dataset.send(parked, deadLetters);
       Awaitility.await("all records are stored and counted")
           .atMost(LOAD_TIMEOUT)
           .pollInterval(Duration.ofSeconds(2))
           .until(() ->
-              PendingWiring.backlog(client.ports()).laggingPartitions().isEmpty()
-                  && counted(client) >= parked);
+              PendingWiring.backlog(ports).laggingPartitions().isEmpty()
+                  && counted(ports) >= parked);
     }
   }
 
-  private static long counted(DeploymentClient client) {
-    return client.table().backlog().read(0, Long.MAX_VALUE).stream()
+  private static long counted(InstallationPorts ports) {
+    return ports.table().stores().backlog().read(0, Long.MAX_VALUE).stream()
         .mapToLong(BacklogMinute::records)
         .sum();
   }
@@ -135,17 +135,17 @@ public final class ConsoleBenchmark implements Callable<Integer> {
     return "from=" + from + "&to=" + from.plus(length);
   }
 
-  private static boolean measureAll(List<ViewRequest> views, DeploymentClient client)
+  private static boolean measureAll(List<ViewRequest> views, InstallationPorts ports)
       throws IOException, InterruptedException {
     System.out.printf(
         "%-20s %10s %10s %8s %8s %11s%n",
         "view", "best ms", "worst ms", "of goal", "reads", "read units");
     boolean passed = true;
-    try (var console = ConsoleServer.start(client, ConsoleOptions.local(0));
+    try (var console = ConsoleServer.start(ports, ConsoleOptions.local(0));
         var http = HttpClient.newHttpClient()) {
       for (ViewRequest view : views) {
-        double calls = total(client, MeterNames.DYNAMODB_CALLS);
-        double units = total(client, MeterNames.DYNAMODB_READ_UNITS);
+        double calls = total(ports, MeterNames.DYNAMODB_CALLS);
+        double units = total(ports, MeterNames.DYNAMODB_READ_UNITS);
         var millis = new LongSummaryStatistics();
         for (int i = 0; i < REPETITIONS; i++) {
           millis.accept(timeToData(http, console, view).toMillis());
@@ -156,8 +156,8 @@ public final class ConsoleBenchmark implements Callable<Integer> {
             millis.getMin(),
             millis.getMax(),
             (double) millis.getMax() / GOAL_MILLIS,
-            (total(client, MeterNames.DYNAMODB_CALLS) - calls) / REPETITIONS,
-            (total(client, MeterNames.DYNAMODB_READ_UNITS) - units) / REPETITIONS);
+            (total(ports, MeterNames.DYNAMODB_CALLS) - calls) / REPETITIONS,
+            (total(ports, MeterNames.DYNAMODB_READ_UNITS) - units) / REPETITIONS);
         passed &= millis.getMax() <= GOAL_MILLIS;
       }
     }
@@ -189,7 +189,7 @@ public final class ConsoleBenchmark implements Callable<Integer> {
     }
   }
 
-  private static double total(DeploymentClient client, String meter) {
-    return client.metrics().find(meter).counters().stream().mapToDouble(Counter::count).sum();
+  private static double total(InstallationPorts ports, String meter) {
+    return ports.metrics().find(meter).counters().stream().mapToDouble(Counter::count).sum();
   }
 }

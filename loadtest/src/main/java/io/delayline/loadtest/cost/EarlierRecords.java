@@ -3,7 +3,7 @@ package io.delayline.loadtest.cost;
 import io.delayline.loadtest.deployment.SliceStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.relay.park.ParkedRow;
 import io.delayline.runtime.Tuning;
 import java.time.Duration;
@@ -30,8 +30,8 @@ final class EarlierRecords {
   /**
    * @param deliveredUntil the end of the run
    */
-  EarlierRecords(DeploymentClient client, TemplateRecords records, Instant deliveredUntil) {
-    this.slices = new SliceStore(client, InstantSource.system(), Tuning.MAX_SLICE_MEMORY);
+  EarlierRecords(InstallationPorts ports, TemplateRecords records, Instant deliveredUntil) {
+    this.slices = new SliceStore(ports, InstantSource.system(), Tuning.MAX_SLICE_MEMORY);
     this.records = records;
     this.deliveredUntil = deliveredUntil;
   }

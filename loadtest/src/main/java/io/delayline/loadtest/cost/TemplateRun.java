@@ -8,7 +8,7 @@ import io.delayline.loadtest.deployment.TestDeployment;
 import io.delayline.local.drill.Counters;
 import io.delayline.local.drill.Site;
 import io.delayline.model.Route;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.wiring.InstallationPorts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -79,9 +79,9 @@ final class TemplateRun {
       environment.putAll(settings);
       ConfigSources.configureAwsSdk(environment);
       List<ProducerRecord<byte[], byte[]>> earlierCancels;
-      try (var client = DeploymentClient.create(null, environment)) {
+      try (var ports = InstallationPorts.open(environment)) {
         earlierCancels =
-            new EarlierRecords(client, records, end).store(firstWindow, model.recordsPerSlice());
+            new EarlierRecords(ports, records, end).store(firstWindow, model.recordsPerSlice());
       }
       deployment.scaleUpTo(model.replicas());
 

@@ -15,9 +15,10 @@ import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.ShardCountCache;
+import io.delayline.relay.headers.RecordDecoder;
 import io.delayline.relay.park.ParkedRow;
 import io.delayline.relay.park.ParkedRowFactory.PackedRow;
 import io.delayline.relay.park.ParkedStore;
@@ -40,7 +41,8 @@ import org.awaitility.Awaitility;
  * check, so use it only while no replica runs.
  */
 public final class SliceStore {
-  private final DeploymentClient client;
+  private final InstallationPorts ports;
+  private final RecordDecoder decoder;
   private final TieredRowPacker packer;
   private long offset;
 
@@ -48,9 +50,9 @@ public final class SliceStore {
    * @param wall decides under which seconds mixed slices are filed
    * @param regroupFootprint the most that the packer expects to be regrouped together, in bytes
    */
-  public SliceStore(DeploymentClient client, InstantSource wall, long regroupFootprint) {
+  public SliceStore(InstallationPorts ports, InstantSource wall, long regroupFootprint) {
     Host host = Host.real();
-    Config config = client.config();
+    Config config = ports.own().config();
     Duration ttlGrace = config.parking().ttlGrace();
     String bucket = config.tier().bucket().orElseThrow();
     var shards = new ShardCountCache();
@@ -58,15 +60,17 @@ public final class SliceStore {
     var schedule = new SliceSchedule(config.shortDelay().limits(), wall);
     var clock = new ClockSkewMonitor(host.wall(), host.nanos(), config.service().maxClockSkew());
     var warnings = new RateLimitedLogger(host.nanos(), System.err::println);
-    this.client = client;
+    this.ports = ports;
+    this.decoder = config.recordDecoder().withLongestHorizon();
     this.packer =
         new TieredRowPacker(
             _ -> List.of(),
-            new SliceWriter(client.objects(), bucket, new BundleCodec(), ttlGrace, host, clock),
+            new SliceWriter(
+                ports.table().objects(), bucket, new BundleCodec(), ttlGrace, host, clock),
             new ReferenceRowFactory(schedule, shards, ttlGrace, host.random()),
             new TableVersusS3Costs(config.service().prices(), config.parking().deletesItems()),
             regroupFootprint,
-            new TierMetrics(client.metrics(), LifecycleEventRecorder.NONE, warnings, host.nanos()));
+            new TierMetrics(ports.metrics(), LifecycleEventRecorder.NONE, warnings, host.nanos()));
   }
 
   /** Returns the message of a record that was never written to the delay topic. */
@@ -77,8 +81,8 @@ public final class SliceStore {
         Stream.of(record.headers().toArray())
             .map(each -> new Header(each.key(), each.value()))
             .toList();
-    return client
-        .decode(new SourceRecord(origin, written, record.key(), record.value(), headers))
+    return decoder
+        .decode(new SourceRecord(origin, written, record.key(), record.value(), headers), written)
         .messageToDeliver()
         .orElseThrow();
   }
@@ -110,7 +114,7 @@ public final class SliceStore {
   }
 
   private void put(List<ParkedRow> batch) {
-    List<SendOutcome> outcomes = client.table().parkedStore().put(batch);
+    List<SendOutcome> outcomes = ports.table().stores().parkedStore().put(batch);
     if (!outcomes.stream().allMatch(SendOutcome.Acknowledged.class::isInstance)) {
       throw new IllegalStateException("The table did not store all rows: " + outcomes);
     }

@@ -2,8 +2,7 @@ package io.delayline.ops.cli;
 
 import io.delayline.ops.base.TopicSpec;
 import io.delayline.ops.base.terminal.ProgressReporter;
-import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.source.TopicAdmin;
+import io.delayline.ops.wiring.InstallationPorts;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -46,11 +45,11 @@ final class AddTopicCommand implements Callable<Integer> {
   public Integer call() {
     List<TopicSpec> specs = topics.stream().map(TopicSpec::parse).toList();
     try (var _ = ProgressReporter.start("Creating topics");
-        DeploymentClient client = connection.createClient();
-        TopicAdmin admin = client.topics()) {
+        InstallationPorts ports = connection.open()) {
       for (TopicSpec spec : specs) {
-        boolean created = admin.create(spec, topicConfig);
-        int count = created ? spec.partitions() : admin.partitionCount(spec.name()).orElse(0);
+        boolean created = ports.cluster().create(spec, topicConfig);
+        int count =
+            created ? spec.partitions() : ports.cluster().partitionCount(spec.name()).orElse(0);
         System.out.printf(
             created ? "Created topic %s with %s.%n" : "Topic %s already exists with %s.%n",
             spec.name(),

@@ -1,9 +1,9 @@
 package io.delayline.ops.cli;
 
 import io.delayline.config.UserText;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.console.ConsoleOptions;
 import io.delayline.ops.console.ConsoleServer;
+import io.delayline.ops.wiring.InstallationPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -114,15 +114,15 @@ final class ConsoleCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    try (DeploymentClient client = connection.createClient();
-        ConsoleServer server = ConsoleServer.start(client, options(client))) {
+    try (InstallationPorts ports = connection.open();
+        ConsoleServer server = ConsoleServer.start(ports, options(ports))) {
       System.out.println("console  " + server.uri());
       Thread.currentThread().join();
     }
     return 0;
   }
 
-  private ConsoleOptions options(DeploymentClient client) {
+  private ConsoleOptions options(InstallationPorts ports) {
     boolean hasRate = spec.commandLine().getParseResult().hasMatchedOption("--replica-rate");
     return new ConsoleOptions(
         new InetSocketAddress(bind, port),
@@ -131,7 +131,7 @@ final class ConsoleCommand implements Callable<Integer> {
         allowChanges,
         showPayloads,
         replicas,
-        hasRate ? replicaRate : client.config().scaling().replicaRate());
+        hasRate ? replicaRate : ports.own().config().scaling().replicaRate());
   }
 
   private Optional<String> token() {

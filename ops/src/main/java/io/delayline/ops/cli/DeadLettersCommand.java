@@ -2,7 +2,6 @@ package io.delayline.ops.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.delayline.model.RecordOrigin;
-import io.delayline.ops.action.resend.DeadLetterActions;
 import io.delayline.ops.action.resend.DeadLetterActions.DismissResult;
 import io.delayline.ops.action.resend.HeaderOverrides;
 import io.delayline.ops.action.resend.ResendResult;
@@ -11,15 +10,14 @@ import io.delayline.ops.base.QueryJson;
 import io.delayline.ops.base.RecordView;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.cli.text.DeadLetterText;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.deadletter.DeadLetterFilter;
 import io.delayline.ops.fact.deadletter.DeadLetterListing;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
-import io.delayline.ops.fact.deadletter.DeadLetters;
-import io.delayline.ops.fact.settings.ReplicaRules;
+import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.ops.query.deadletter.DeadLetterDetails;
 import io.delayline.ops.query.deadletter.DeadLetterPage;
-import io.delayline.ops.query.deadletter.DeadLetterQuery;
+import io.delayline.ops.wiring.DeadLetterWiring;
+import io.delayline.ops.wiring.InstallationPorts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,21 +76,18 @@ public final class DeadLettersCommand {
       @Mixin QueryResultPrinter output,
       @Mixin ConnectionOptions connection) {
     try (var _ = ProgressReporter.start("Reading dead letters");
-        DeploymentClient client = connection.createClient();
-        var rules = ReplicaRules.read(client)) {
+        InstallationPorts ports = connection.open()) {
+      SettingsTimeline rules = ports.readSettings();
       if (rules.warning().isPresent()) {
         System.err.println(
             "warning  The replicas' settings are unknown, so the dead-letter topics of their retry"
                 + " policies may be missing. Run 'delayline check'.");
       }
-      Instant now = Instant.now();
-      var query =
-          new DeadLetterQuery(
-              new DeadLetters(client.ports().cluster(), rules.client()::deadLetterTopics),
-              client.ports().wall());
+      Instant now = ports.wall().instant();
+      var query = DeadLetterWiring.query(ports, rules);
       DeadLetterPage page = query.summary(options.toFilter(now), limit, now).oldestFirst();
       if (page.letters().isEmpty()) {
-        TopicWarning.printIfMistyped(client.ports().cluster(), options.topic());
+        TopicWarning.printIfMistyped(ports.cluster(), options.topic());
       }
       Map<RecordOrigin, RecordView> contents = payload ? query.contents(page) : Map.of();
       ObjectNode json = QueryJson.MAPPER.valueToTree(page);
@@ -124,18 +119,17 @@ public final class DeadLettersCommand {
       @Mixin QueryResultPrinter output,
       @Mixin ConnectionOptions connection) {
     try (var _ = ProgressReporter.start("Reading dead letters");
-        DeploymentClient client = connection.createClient()) {
+        InstallationPorts ports = connection.open()) {
       var shown = new ShownDeadLetters(new ArrayList<>(), new ArrayList<>());
       List<String> lines = new ArrayList<>();
-      DeadLetterFilter filter = options.toFilter(Instant.now());
+      DeadLetterFilter filter = options.toFilter(ports.wall().instant());
       DeadLetterListing listing =
           filter.positions().isEmpty()
-              ? new DeadLetters(client.ports().cluster(), client::deadLetterTopics).find(filter)
-              : new DeadLetters(client.ports().cluster(), client::deadLetterTopics)
-                  .at(Set.copyOf(filter.positions()), scan -> scan);
+              ? DeadLetterWiring.letters(ports).find(filter)
+              : DeadLetterWiring.letters(ports).at(Set.copyOf(filter.positions()), scan -> scan);
       for (RecordOrigin position : selectPositions(listing, filter, limit)) {
         Optional<DeadLetterDetails> letter =
-            new DeadLetters(client.ports().cluster(), client::deadLetterTopics)
+            DeadLetterWiring.letters(ports)
                 .read(position)
                 .map(record -> DeadLetterDetails.of(record, listing.stateAt(position), payload));
         letter.ifPresentOrElse(shown.letters()::add, () -> shown.notFound().add(position));
@@ -203,18 +197,19 @@ public final class DeadLettersCommand {
       @Mixin ConnectionOptions connection) {
     HeaderOverrides overrides = headers.toOverrides();
     DeadLetterFilter filter = options.toRequiredFilter();
-    try (DeploymentClient client = connection.createClient()) {
+    try (InstallationPorts ports = connection.open()) {
       DeadLetterListing selection;
       try (var _ = ProgressReporter.start("Reading dead letters")) {
-        selection =
-            new DeadLetters(client.ports().cluster(), client::deadLetterTopics).find(filter);
+        selection = DeadLetterWiring.letters(ports).find(filter);
       }
       output.printText(
-          DeadLetterText.selection(DeadLetterPage.of(selection, null, 0, Instant.now()), "resend"));
+          DeadLetterText.selection(
+              DeadLetterPage.of(selection, null, 0, ports.wall().instant()), "resend"));
       if (dryRun || !confirmed || selection.open().isEmpty()) {
         ResendResult expected;
         try (var _ = ProgressReporter.start("Checking")) {
-          expected = new DeadLetterActions(client).dryRun(selection, overrides, Deadline.UNLIMITED);
+          expected =
+              DeadLetterWiring.actions(ports).dryRun(selection, overrides, Deadline.UNLIMITED);
         }
         output.printText(DeadLetterText.dryRun(expected));
         if (dryRun
@@ -224,7 +219,7 @@ public final class DeadLettersCommand {
           return expected.failures().isEmpty() ? 0 : 1;
         }
       }
-      ResendResult result = send(client, filter.limitedTo(selection), overrides);
+      ResendResult result = send(ports, filter.limitedTo(selection), overrides);
       output.print(result, DeadLetterText.result(result));
       return result.failures().isEmpty() ? 0 : 1;
     }
@@ -245,13 +240,12 @@ public final class DeadLettersCommand {
       @Mixin QueryResultPrinter output,
       @Mixin ConnectionOptions connection) {
     DeadLetterFilter filter = options.toRequiredFilter();
-    try (DeploymentClient client = connection.createClient()) {
+    try (InstallationPorts ports = connection.open()) {
       DeadLetterListing selection;
       try (var _ = ProgressReporter.start("Reading dead letters")) {
-        selection =
-            new DeadLetters(client.ports().cluster(), client::deadLetterTopics).find(filter);
+        selection = DeadLetterWiring.letters(ports).find(filter);
       }
-      DeadLetterPage page = DeadLetterPage.of(selection, null, 0, Instant.now());
+      DeadLetterPage page = DeadLetterPage.of(selection, null, 0, ports.wall().instant());
       output.printText(
           undo ? DeadLetterText.dismissed(page) : DeadLetterText.selection(page, "dismiss"));
       int selected = selection.toDismiss(undo).size();
@@ -259,7 +253,7 @@ public final class DeadLettersCommand {
       if (!dryRun
           && selected > 0
           && (confirmed || Confirmation.ask(question, "Add --yes or --dry-run."))) {
-        DismissResult result = new DeadLetterActions(client).dismiss(selection, undo);
+        DismissResult result = DeadLetterWiring.actions(ports).dismiss(selection, undo);
         output.print(
             result,
             List.of(result.changed() + (undo ? " reopened" : " dismissed; --undo reopens them")));
@@ -271,9 +265,9 @@ public final class DeadLettersCommand {
   }
 
   private static ResendResult send(
-      DeploymentClient client, DeadLetterFilter filter, HeaderOverrides overrides) {
+      InstallationPorts ports, DeadLetterFilter filter, HeaderOverrides overrides) {
     try (var progress = ProgressReporter.start("Resending")) {
-      return new DeadLetterActions(client)
+      return DeadLetterWiring.actions(ports)
           .resend(
               filter,
               overrides,

@@ -1,8 +1,8 @@
 package io.delayline.ops.cli;
 
-import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.cli.ManifestVersion;
 import io.delayline.ops.base.terminal.CommandRunner;
+import io.delayline.ops.source.KafkaFailures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -135,6 +135,6 @@ public final class DelaylineCli {
       root.addSubcommand(
           command.name(), new CommandLine(definition).setCommandName(command.name()));
     }
-    return CommandRunner.create(root, KafkaProblems::explain);
+    return CommandRunner.create(root, KafkaFailures::explain);
   }
 }

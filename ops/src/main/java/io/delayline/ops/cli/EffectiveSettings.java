@@ -3,6 +3,7 @@ package io.delayline.ops.cli;
 import io.delayline.config.ConfigHelp;
 import io.delayline.config.ConfigSources;
 import io.delayline.model.PrintableText;
+import io.delayline.ops.source.KafkaProperties;
 import io.delayline.text.QuotedText;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -11,11 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.AdminClientConfig;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.producer.ProducerConfig;
-import org.apache.kafka.common.config.ConfigDef;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class EffectiveSettings {
   private static final Pattern PUBLIC_AWS_VARIABLE =
       Pattern.compile("AWS_(REGION|DEFAULT_REGION|PROFILE|ENDPOINT_URL\\w*)");
-
-  /** Kafka types some secrets as plain strings. */
-  private static final Pattern SECRET_NAME = Pattern.compile("password|secret|passphrase");
 
   private final Map<String, String> defaults = ConfigHelp.defaults();
   private final Map<String, Setting> settings = new LinkedHashMap<>();
@@ -72,20 +65,7 @@ public final class EffectiveSettings {
     }
     boolean isPublic =
         PUBLIC_AWS_VARIABLE.matcher(name).matches()
-            || ConfigHelp.kafkaProperty(name)
-                .filter(EffectiveSettings::isPublicProperty)
-                .isPresent();
+            || ConfigHelp.kafkaProperty(name).filter(KafkaProperties::isPublic).isPresent();
     return isPublic ? PrintableText.withoutCredentials(value) : null;
-  }
-
-  /** A property that Kafka does not define belongs to a plug-in, and may hold anything. */
-  private static boolean isPublicProperty(String property) {
-    return !SECRET_NAME.matcher(property).find()
-        && Stream.of(
-                AdminClientConfig.configDef(),
-                ProducerConfig.configDef(),
-                ConsumerConfig.configDef())
-            .flatMap(client -> Stream.ofNullable(client.configKeys().get(property)))
-            .anyMatch(key -> key.type() != ConfigDef.Type.PASSWORD);
   }
 }

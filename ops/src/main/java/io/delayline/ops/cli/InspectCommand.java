@@ -5,10 +5,11 @@ import io.delayline.model.PrintableText;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.cli.text.InspectionText;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.stored.StoredMessages;
 import io.delayline.ops.query.inspect.CheckpointReport;
 import io.delayline.ops.query.inspect.InspectedItem;
 import io.delayline.ops.query.inspect.StoredDataInspector;
+import io.delayline.ops.wiring.InstallationPorts;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.util.List;
@@ -110,15 +111,16 @@ public final class InspectCommand implements Callable<Integer> {
 
   private List<InspectedItem> inspectRows(RowPartitionKey key, StoredDataInspector inspector) {
     try (var _ = ProgressReporter.start("Reading rows");
-        DeploymentClient client = connection.createClient()) {
-      return inspector.inspectRows(client.rows(), key);
+        InstallationPorts ports = connection.open()) {
+      return inspector.inspectRows(StoredMessages.of(ports.table()), key);
     }
   }
 
   private int printCheckpoint() {
     try (var _ = ProgressReporter.start("Reading the checkpoint");
-        DeploymentClient client = connection.createClient()) {
-      CheckpointReport report = CheckpointReport.read(client);
+        InstallationPorts ports = connection.open()) {
+      CheckpointReport report =
+          CheckpointReport.read(ports.table(), ports.own().config(), ports.wall().instant());
       output.print(report, InspectionText.lines(report));
       return report.problems().isEmpty() ? 0 : 1;
     }

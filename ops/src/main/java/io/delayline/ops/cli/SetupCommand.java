@@ -11,7 +11,7 @@ import io.delayline.model.PrintableText;
 import io.delayline.ops.action.setup.AwsSetup;
 import io.delayline.ops.action.setup.BucketReferences;
 import io.delayline.ops.base.terminal.ProgressReporter;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.wiring.InstallationPorts;
 import java.time.InstantSource;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -73,8 +73,8 @@ final class SetupCommand implements Callable<Integer> {
     }
     if (acceptsChange) {
       try (var _ = ProgressReporter.start("Checking the change");
-          DeploymentClient client = connection.createClient()) {
-        var search = new BucketReferences(client.maintenance(config.parking().table()));
+          InstallationPorts ports = connection.open()) {
+        var search = new BucketReferences(ports.table().maintenance());
         InstallationFactory.examine(
             config,
             own ->

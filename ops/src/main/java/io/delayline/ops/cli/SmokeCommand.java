@@ -3,7 +3,8 @@ package io.delayline.ops.cli;
 import io.delayline.ops.action.smoke.SmokePath;
 import io.delayline.ops.action.smoke.SmokePathResult;
 import io.delayline.ops.action.smoke.SmokeRunner;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.WatchWiring;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -75,8 +76,9 @@ final class SmokeCommand implements Callable<Integer> {
     if (skip.contains(SmokePath.PARKED)) {
       paths.remove(SmokePath.S3);
     }
-    try (DeploymentClient client = connection.createClient()) {
-      SmokeReport report = report(new SmokeRunner(client, target, maxLateness, timeout).run(paths));
+    try (InstallationPorts ports = connection.open()) {
+      var options = new SmokeRunner.Options(target, maxLateness, timeout);
+      SmokeReport report = report(WatchWiring.smokeRunner(ports, options).run(paths));
       output.print(report, table(report));
       return report.passed() ? 0 : 1;
     }

@@ -1,11 +1,12 @@
 package io.delayline.ops.cli;
 
 import io.delayline.ops.base.Deadline;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.query.watch.TopicWatcher;
 import io.delayline.ops.query.watch.WatchJsonFormatter;
 import io.delayline.ops.query.watch.WatchLineFormatter;
 import io.delayline.ops.query.watch.WatchedRecord;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.WatchWiring;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
@@ -66,8 +67,8 @@ final class WatchCommand implements Callable<Integer> {
     }
 
     int maxRecords = count == null ? Integer.MAX_VALUE : count;
-    try (DeploymentClient client = connection.createClient();
-        TopicWatcher watcher = TopicWatcher.open(client, List.of(topic), fromBeginning)) {
+    try (InstallationPorts ports = connection.open();
+        TopicWatcher watcher = WatchWiring.watcher(ports, topic, fromBeginning)) {
       int seen = print(watcher, maxRecords);
       return count == null || seen >= maxRecords ? 0 : 1;
     }

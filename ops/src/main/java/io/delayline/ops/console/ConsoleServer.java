@@ -1,12 +1,10 @@
 package io.delayline.ops.console;
 
 import io.delayline.config.Config;
-import io.delayline.ops.action.resend.DeadLetterActions;
-import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.fact.deadletter.DeadLetters;
-import io.delayline.ops.fact.settings.ReplicaRules;
-import io.delayline.ops.query.deadletter.DeadLetterQuery;
 import io.delayline.ops.query.overview.InstallationMonitor;
+import io.delayline.ops.wiring.DeadLetterWiring;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.OverviewWiring;
 import io.delayline.ops.wiring.PurgeWiring;
 import io.delayline.runtime.ConfigurationException;
 import io.javalin.Javalin;
@@ -51,30 +49,29 @@ public final class ConsoleServer implements AutoCloseable {
       long shortDelayMaxMillis,
       long leadMillis) {}
 
-  private ConsoleServer(DeploymentClient client, ConsoleOptions options) {
+  private ConsoleServer(InstallationPorts ports, ConsoleOptions options) {
     this.options = options;
     token = options.token().orElseGet(ConsoleServer::createToken);
-    monitor = InstallationMonitor.start(client, options.replicas());
+    monitor = OverviewWiring.startMonitor(ports, options.replicas());
     var changes = new ConsoleAuditLog(System.out);
-    var schedule = new ScheduleApi(client.ports(), monitor, options.replicaRate());
-    var messages = new MessageApi(client, options.showPayloads(), changes);
-    var series = new SeriesApi(client.ports(), changes);
+    var schedule = new ScheduleApi(ports, monitor, options.replicaRate());
+    var messages = new MessageApi(ports, options.showPayloads(), changes);
+    var series = new SeriesApi(ports, changes);
     var deadLetters =
         new DeadLetterApi(
-            new DeadLetterQuery(
-                new DeadLetters(client.ports().cluster(), client::deadLetterTopics),
-                client.ports().wall()),
-            new DeadLetterActions(client),
+            DeadLetterWiring.query(ports),
+            DeadLetterWiring.actions(ports),
             options.showPayloads(),
             changes);
     routes =
         List.of(
-            ApiRoute.query("/api/session", _ -> session(client)),
-            ApiRoute.query("/api/topics", _ -> TargetTopics.read(client)),
-            ApiRoute.query("/api/names", request -> NameCheck.of(client, request)),
+            ApiRoute.query("/api/session", _ -> session(ports)),
+            ApiRoute.query(
+                "/api/topics", _ -> TargetTopics.read(ports.cluster(), ports.own().config())),
+            ApiRoute.query("/api/names", request -> NameCheck.of(ports, request)),
             ApiRoute.query("/api/time", TimePreview::of),
             ApiRoute.query("/api/overview", _ -> monitor.overview()),
-            ApiRoute.query("/api/purges", _ -> PurgeWiring.editor(client.ports()).list()),
+            ApiRoute.query("/api/purges", _ -> PurgeWiring.editor(ports).list()),
             ApiRoute.query("/api/schedule", schedule::histogram),
             ApiRoute.query("/api/schedule/bursts", _ -> schedule.bursts()),
             ApiRoute.query("/api/schedule/overdue", schedule::overdue),
@@ -96,12 +93,12 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   /**
-   * Starts listening, whether or not the installation is reachable. The caller closes the client.
+   * Starts listening, whether or not the installation is reachable. The caller closes the ports.
    *
    * @throws ConfigurationException if the address cannot be bound
    */
-  public static ConsoleServer start(DeploymentClient client, ConsoleOptions options) {
-    var server = new ConsoleServer(client, options);
+  public static ConsoleServer start(InstallationPorts ports, ConsoleOptions options) {
+    var server = new ConsoleServer(ports, options);
     InetSocketAddress address = options.address();
     try {
       server.http.start(address.getAddress().getHostAddress(), address.getPort());
@@ -176,8 +173,8 @@ public final class ConsoleServer implements AutoCloseable {
     }
   }
 
-  private Session session(DeploymentClient client) {
-    Config config = client.config();
+  private Session session(InstallationPorts ports) {
+    Config config = ports.own().config();
     // The Terraform module gives both the installation's name.
     String table = config.parking().table();
     String group = config.topics().groupId();
@@ -185,7 +182,7 @@ public final class ConsoleServer implements AutoCloseable {
         table.equals(group) ? table : table + " / " + group,
         options.allowChanges(),
         options.showPayloads(),
-        replicasAcceptCancels(client),
+        replicasAcceptCancels(ports),
         config.topics().delayTopics(),
         config.parking().table(),
         config.shortDelay().shortDelayMax().toMillis(),
@@ -193,13 +190,9 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   /** The page must load without the table. A cancel is then refused only when it is tried. */
-  private static boolean replicasAcceptCancels(DeploymentClient client) {
+  private static boolean replicasAcceptCancels(InstallationPorts ports) {
     return CompletableFuture.supplyAsync(
-            () -> {
-              try (var rules = ReplicaRules.read(client)) {
-                return rules.client().config().cancellation().mode().acceptsCancels();
-              }
-            },
+            () -> ports.readSettings().config().cancellation().mode().acceptsCancels(),
             Thread::startVirtualThread)
         .completeOnTimeout(true, RULES_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .join();

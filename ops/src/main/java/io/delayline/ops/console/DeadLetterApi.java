@@ -15,7 +15,6 @@ import io.delayline.ops.query.deadletter.DeadLetterQuery;
 import io.javalin.http.ConflictResponse;
 import io.javalin.http.NotFoundResponse;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -179,7 +178,7 @@ final class DeadLetterApi {
   }
 
   /** A change must not include dead letters that arrived after the operator saw the list. */
-  private static DeadLetterFilter reviewedFilter(ApiRequest request) {
+  private DeadLetterFilter reviewedFilter(ApiRequest request) {
     DeadLetterFilter filter = filter(request);
     if (filter.positions().isEmpty() && filter.until().isEmpty()) {
       throw new IllegalArgumentException(
@@ -189,12 +188,12 @@ final class DeadLetterApi {
     return filter;
   }
 
-  private static DeadLetterFilter filter(ApiRequest request) {
+  private DeadLetterFilter filter(ApiRequest request) {
     return new DeadLetterFilter(
         request.optional("position").map(_ -> request.position("position")).stream().toList(),
         request.optional("target"),
         request.optional("code").stream().toList(),
-        request.optional("since").map(text -> TimeArguments.past(text, Instant.now())),
-        request.optional("until").map(text -> TimeArguments.past(text, Instant.now())));
+        request.optional("since").map(text -> TimeArguments.past(text, query.wall().instant())),
+        request.optional("until").map(text -> TimeArguments.past(text, query.wall().instant())));
   }
 }

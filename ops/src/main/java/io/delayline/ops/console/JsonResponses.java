@@ -10,6 +10,7 @@ import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.QueryJson;
+import io.delayline.ops.source.KafkaFailures;
 import io.delayline.runtime.ConfigurationException;
 import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +46,8 @@ final class JsonResponses {
         switch (failure) {
           case HttpResponseException refusal -> refusal.getStatus();
           case IllegalArgumentException _ -> 400;
-          case ServiceUnavailableException _, ConfigurationException _, KafkaException _ -> 503;
+          case ServiceUnavailableException _, ConfigurationException _ -> 503;
+          case RuntimeException e when KafkaFailures.includes(e) -> 503;
           default -> {
             log.error(
                 "The console request {} failed", PrintableText.quoted(request.path()), failure);
@@ -58,8 +59,7 @@ final class JsonResponses {
 
   static String describe(Exception failure) {
     String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-    String text =
-        failure instanceof KafkaException ? "A Kafka request failed: " + message : message;
+    String text = KafkaFailures.includes(failure) ? "A Kafka request failed: " + message : message;
     return KafkaProblems.explain(failure).orElse(text);
   }
 

@@ -7,7 +7,6 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.ops.action.OperatorRecords;
 import io.delayline.ops.action.change.CancelAndRescheduleService;
 import io.delayline.ops.action.change.ChangeResult;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.settings.DelayTopicSelector;
 import io.delayline.ops.query.find.FindOptions;
 import io.delayline.ops.query.find.FindResult;
@@ -25,14 +24,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that find, send, cancel and reschedule one message. */
-record MessageApi(DeploymentClient client, boolean showPayloads, ConsoleAuditLog changes) {
+record MessageApi(InstallationPorts ports, boolean showPayloads, ConsoleAuditLog changes) {
   static final Duration DECISION_TIMEOUT = Duration.ofSeconds(20);
 
   record SentMessage(RecordOrigin origin, String id) {}
 
   FindResult find(ApiRequest request) {
-    return searchOf(request)
-        .apply(FindWiring.finder(client.ports(), FindOptions.interactive(showPayloads)));
+    return searchOf(request).apply(FindWiring.finder(ports, FindOptions.interactive(showPayloads)));
   }
 
   private Function<MessageFinder, FindResult> searchOf(ApiRequest request) {
@@ -46,7 +44,7 @@ record MessageApi(DeploymentClient client, boolean showPayloads, ConsoleAuditLog
       return finder -> finder.findById(topic, id, due);
     }
     RecordOrigin origin = request.position("origin");
-    Set<String> delayTopics = client.config().topics().delayTopics();
+    Set<String> delayTopics = ports.own().config().topics().delayTopics();
     if (!delayTopics.contains(origin.topic())) {
       // The operator's credentials may read topics that the console must not expose.
       throw new IllegalArgumentException(
@@ -87,10 +85,9 @@ record MessageApi(DeploymentClient client, boolean showPayloads, ConsoleAuditLog
     String topic = request.required("topic");
     Instant due = request.newDue("due", null);
     String id = request.optional("id").orElseGet(() -> "test-" + UUID.randomUUID());
-    InstallationPorts ports = client.ports();
     String delayTopic = new DelayTopicSelector(ports.readSettings().config()).require(topic);
     var records = OperatorRecords.forDelayTopic(delayTopic);
-    List<String> problems = NameCheck.of(client, request).problems();
+    List<String> problems = NameCheck.of(ports, request).problems();
     if (!problems.isEmpty()) {
       throw new IllegalArgumentException(
           String.join(" ", problems)
@@ -106,7 +103,7 @@ record MessageApi(DeploymentClient client, boolean showPayloads, ConsoleAuditLog
   }
 
   private ChangeResult change(Function<CancelAndRescheduleService, ChangeResult> change) {
-    return change.apply(ChangeWiring.service(client.ports(), DECISION_TIMEOUT, _ -> {}));
+    return change.apply(ChangeWiring.service(ports, DECISION_TIMEOUT, _ -> {}));
   }
 
   private static @Nullable Instant due(ApiRequest request) {

@@ -109,6 +109,15 @@ public interface Cluster extends AutoCloseable {
     }
   }
 
+  /** Follows topics from their end or beginning. It reads every record that is produced later. */
+  TopicFollower follow(Collection<String> topics, boolean fromBeginning);
+
+  /**
+   * Follows topics from their end, and every topic that is created later. Those may belong to other
+   * applications, so a failed read is only reported and retried.
+   */
+  TopicFollower followWithNewTopics(Collection<String> topics, Consumer<String> warnings);
+
   /** Opens a producer that never creates topics. */
   Producer<byte[], byte[]> producer();
 

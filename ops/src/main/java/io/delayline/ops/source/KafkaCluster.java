@@ -5,6 +5,7 @@ import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.OperatorClients;
+import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.adapter.kafka.consumer.ReadAheadMetadata;
 import io.delayline.adapter.kafka.consumer.RegularSinceMetadata;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -242,9 +244,19 @@ public final class KafkaCluster implements Cluster {
 
   @Override
   public ConsumerGroupMembers members() {
+    return membersOf(groupId());
+  }
+
+  /** Returns the consumer groups that have offsets in a topic. */
+  public List<String> groupsOf(String topic) {
+    return ConsumerGroupLag.groupsOf(settings(), topic);
+  }
+
+  /** Like {@link #members()}, for any group. */
+  public ConsumerGroupMembers membersOf(String other) {
     return call(
-        "Describing Kafka consumer group " + groupId(),
-        () -> ConsumerGroupMembers.of(admin(), groupId(), httpPort));
+        "Describing Kafka consumer group " + other,
+        () -> ConsumerGroupMembers.of(admin(), other, httpPort));
   }
 
   @Override
@@ -255,6 +267,19 @@ public final class KafkaCluster implements Cluster {
   @Override
   public TopicReader uncommittedReader() {
     return new KafkaTopicReader(OperatorClients.uncommittedConsumer(settings()), settings());
+  }
+
+  @Override
+  public TopicFollower follow(Collection<String> topics, boolean fromBeginning) {
+    return new KafkaTopicFollower(
+        OperatorClients.consumer(settings()), settings(), topics, fromBeginning);
+  }
+
+  @Override
+  public TopicFollower followWithNewTopics(Collection<String> topics, Consumer<String> warnings) {
+    var consumer = OperatorClients.consumer(settings());
+    var _ = new KafkaTopicFollower(consumer, settings(), topics, false); // assigns them
+    return call("Listing the topics", () -> new NewTopicsFollower(consumer, warnings));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.delayline.ops.source;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.consumer.ConsumerRecordMapper;
+import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
@@ -11,6 +12,7 @@ import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,16 +22,38 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 
 /** Reads with a consumer that has no group. */
-record KafkaTopicReader(Consumer<byte[], byte[]> consumer, KafkaSettings settings)
-    implements TopicReader {
+final class KafkaTopicReader implements TopicReader {
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
   private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final long MAX_FETCHED_BYTES = 8 << 20;
+
+  private static final int RECORD_OVERHEAD_BYTES = 500;
+
+  private record Offsets(long begin, long end) {}
+
+  private final Consumer<byte[], byte[]> consumer;
+  private final KafkaSettings settings;
+
+  /** Each is read again only for a record beyond its end. */
+  private final Map<TopicPartition, Offsets> offsets = new HashMap<>();
+
+  /** What the reads of single records have fetched. The next read often asks for one of them. */
+  private final Map<RecordOrigin, SourceRecord> fetched = new HashMap<>();
+
+  private long fetchedBytes;
+
+  KafkaTopicReader(Consumer<byte[], byte[]> consumer, KafkaSettings settings) {
+    this.consumer = consumer;
+    this.settings = settings;
+  }
 
   @Override
   public boolean scan(Scan scan, Predicate<SourceRecord> visitor) {
@@ -58,36 +82,67 @@ record KafkaTopicReader(Consumer<byte[], byte[]> consumer, KafkaSettings setting
         skipped = true;
       }
     }
-    return readTo(topic, ends, scan.timeLimit(), visitor) && !skipped;
+    return readTo(topic, ends, scan.timeLimit(), visitor, _ -> {}) && !skipped;
+  }
+
+  @Override
+  public Optional<SourceRecord> read(RecordOrigin position) {
+    return Optional.ofNullable(fetched.get(position)).or(() -> TopicReader.super.read(position));
   }
 
   @Override
   public Optional<SourceRecord> readFirst(SourcePartition partition, long offset, long end) {
-    String topic = partition.topic();
     TopicPartition key = KafkaCluster.keyOf(partition);
-    List<TopicPartition> keys = List.of(key);
     return reading(
-        topic,
+        key.topic(),
         () -> {
-          // Reading a missing partition would block.
-          long last =
-              partitions(topic).contains(key) ? consumer.endOffsets(keys).getOrDefault(key, 0L) : 0;
-          if (offset >= last || offset < consumer.beginningOffsets(keys).getOrDefault(key, 0L)) {
+          Offsets known = offsetsOf(key, offset, end);
+          if (offset < known.begin() || offset >= known.end()) {
             return Optional.empty();
           }
-          assign(keys);
+          assign(List.of(key));
           consumer.seek(key, offset);
+          if (fetchedBytes >= MAX_FETCHED_BYTES) {
+            fetched.clear();
+            fetchedBytes = 0;
+          }
           List<SourceRecord> found = new ArrayList<>();
           readTo(
-              topic,
-              Map.of(key, Math.min(end, last)),
+              key.topic(),
+              Map.of(key, Math.min(end, known.end())),
               Deadline.UNLIMITED,
-              record -> !found.add(record));
+              record -> !found.add(record),
+              batch -> batch.forEach(this::keep));
           return found.stream().findFirst();
         });
   }
 
-  private <T> T reading(String topic, Supplier<T> read) {
+  /** A missing partition counts as empty, because reading it would block. */
+  private Offsets offsetsOf(TopicPartition key, long offset, long end) {
+    Offsets known = offsets.get(key);
+    if (known == null || known.end() < end) {
+      List<TopicPartition> keys = List.of(key);
+      long last =
+          partitions(key.topic()).contains(key)
+              ? consumer.endOffsets(keys).getOrDefault(key, 0L)
+              : 0;
+      known =
+          new Offsets(
+              offset < last ? consumer.beginningOffsets(keys).getOrDefault(key, 0L) : 0, last);
+      offsets.put(key, known);
+    }
+    return known;
+  }
+
+  private void keep(ConsumerRecord<byte[], byte[]> record) {
+    if (fetchedBytes < MAX_FETCHED_BYTES) {
+      SourceRecord source = ConsumerRecordMapper.of(record);
+      fetched.put(source.origin(), source);
+      fetchedBytes += source.size() + RECORD_OVERHEAD_BYTES;
+    }
+  }
+
+  <T> T reading(String topic, Supplier<T> read) {
     try {
       return read.get();
     } catch (InterruptException e) {
@@ -97,7 +152,7 @@ record KafkaTopicReader(Consumer<byte[], byte[]> consumer, KafkaSettings setting
     }
   }
 
-  private List<TopicPartition> partitions(String topic) {
+  List<TopicPartition> partitions(String topic) {
     List<TopicPartition> partitions =
         Stream.ofNullable(consumer.partitionsFor(topic, METADATA_TIMEOUT))
             .flatMap(List::stream)
@@ -128,14 +183,17 @@ record KafkaTopicReader(Consumer<byte[], byte[]> consumer, KafkaSettings setting
       String topic,
       Map<TopicPartition, Long> ends,
       Duration timeLimit,
-      Predicate<SourceRecord> visitor) {
+      Predicate<SourceRecord> visitor,
+      java.util.function.Consumer<ConsumerRecords<byte[], byte[]>> batches) {
     Deadline idle = Deadline.after(IDLE_TIMEOUT);
     Deadline deadline = null;
     while (pauseFinished(ends) < ends.size()) {
       if (deadline != null && deadline.hasPassed()) {
         return false;
       }
-      for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL_TIMEOUT)) {
+      ConsumerRecords<byte[], byte[]> batch = consumer.poll(POLL_TIMEOUT);
+      batches.accept(batch);
+      for (ConsumerRecord<byte[], byte[]> record : batch) {
         deadline = deadline == null ? Deadline.after(timeLimit) : deadline;
         long end = ends.getOrDefault(new TopicPartition(topic, record.partition()), 0L);
         if (record.offset() < end && !visitor.test(ConsumerRecordMapper.of(record))) {

@@ -21,7 +21,10 @@ public interface TopicReader extends RecordReader, AutoCloseable {
   /** Returns the first record in a range of offsets, whose end is exclusive. */
   Optional<SourceRecord> readFirst(SourcePartition partition, long offset, long end);
 
-  /** Returns empty if the partition does not exist, or has no record at this offset. */
+  /**
+   * Returns empty if the partition does not exist, or has no record at this offset. Reads of nearby
+   * offsets share their requests, so a record may be returned after its deletion.
+   */
   @Override
   default Optional<SourceRecord> read(RecordOrigin position) {
     return readFirst(SourcePartition.of(position), position.offset(), position.offset() + 1);

@@ -20,6 +20,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -54,6 +55,11 @@ public record InstallationPorts(
   public static InstallationPorts open(ConfigSources sources) {
     sources.configureAwsSdk();
     return open(CommandSettings.of(sources.settings()));
+  }
+
+  /** Like the other method, for these variables. */
+  public static InstallationPorts open(Map<String, String> environment) {
+    return open(ConfigSources.load(Optional.empty(), environment));
   }
 
   /** Like the other method, if the AWS SDK is already configured. */

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.delayline.config.ConfigSources;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.wiring.InstallationPorts;
 import io.javalin.http.HandlerType;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -37,7 +37,7 @@ class ConsoleServerTest {
 
   private static Properties originalProperties;
   private static ServerSocket silentAws;
-  private static DeploymentClient client;
+  private static InstallationPorts ports;
   private static ConsoleServer open;
   private static ConsoleServer restricted;
 
@@ -59,9 +59,9 @@ class ConsoleServerTest {
             endpoint,
             "AWS_ENDPOINT_URL_DYNAMODB",
             endpoint));
-    client = DeploymentClient.create(null, Map.of());
-    open = ConsoleServer.start(client, ConsoleOptions.local(0));
-    restricted = ConsoleServer.start(client, readOnly(LOOPBACK, Optional.of(TOKEN)));
+    ports = InstallationPorts.open(Map.of());
+    open = ConsoleServer.start(ports, ConsoleOptions.local(0));
+    restricted = ConsoleServer.start(ports, readOnly(LOOPBACK, Optional.of(TOKEN)));
   }
 
   @AfterAll
@@ -69,7 +69,7 @@ class ConsoleServerTest {
     open.close();
     restricted.close();
     silentAws.close();
-    client.close();
+    ports.close();
     System.setProperties(originalProperties);
   }
 
@@ -112,7 +112,7 @@ class ConsoleServerTest {
     assertThat(open.uri().getFragment()).matches("token=\\p{XDigit}{32}").endsWith(open.token());
     assertThat(call(open, "GET /", "", HOST)).startsWith("200").doesNotContain(open.token());
     assertThat(restricted.uri().toString()).doesNotContain(TOKEN);
-    try (var next = ConsoleServer.start(client, ConsoleOptions.local(0))) {
+    try (var next = ConsoleServer.start(ports, ConsoleOptions.local(0))) {
       assertThat(next.token()).isNotEqualTo(open.token());
     }
   }

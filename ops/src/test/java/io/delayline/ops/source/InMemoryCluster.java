@@ -341,6 +341,31 @@ public final class InMemoryCluster implements Cluster {
   }
 
   @Override
+  public TopicFollower follow(Collection<String> names, boolean fromBeginning) {
+    Map<SourcePartition, Long> next = new HashMap<>();
+    ranges(names).forEach(each -> next.put(each.partition(), fromBeginning ? 0 : each.stableEnd()));
+    return new TopicFollower() {
+      @Override
+      public void pollFor(Duration time, Consumer<SourceRecord> visitor) {
+        forEach(
+            Scan.of(names).from(next),
+            record -> {
+              next.put(SourcePartition.of(record.origin()), record.origin().offset() + 1);
+              visitor.accept(record);
+            });
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
+
+  @Override
+  public TopicFollower followWithNewTopics(Collection<String> names, Consumer<String> warnings) {
+    throw new UnsupportedOperationException("Only a real cluster discovers topics.");
+  }
+
+  @Override
   public Producer<byte[], byte[]> producer() {
     return new InMemoryProducer(this, wall);
   }

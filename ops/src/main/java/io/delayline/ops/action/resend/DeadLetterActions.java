@@ -1,24 +1,38 @@
 package io.delayline.ops.action.resend;
 
-import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.Deadline;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.deadletter.DeadLetterFilter;
 import io.delayline.ops.fact.deadletter.DeadLetterListing;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.ops.fact.deadletter.DeadLetters;
-import io.delayline.ops.fact.settings.ReplicaRules;
+import io.delayline.ops.fact.settings.SettingsTimeline;
+import io.delayline.ops.fact.topic.RejectionForecast;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.table.Table;
+import io.delayline.relay.intake.RecordReader;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** Resends and dismisses an installation's dead letters. */
-public record DeadLetterActions(DeploymentClient client) {
+/**
+ * Resends and dismisses an installation's dead letters.
+ *
+ * @param settings reads those of the replicas, once for each resend
+ * @param producerCluster the cluster as a sender sees it, for predicting rejections
+ */
+public record DeadLetterActions(
+    Supplier<SettingsTimeline> settings,
+    Cluster cluster,
+    Cluster producerCluster,
+    Table table,
+    InstantSource wall) {
   /** How many dead letters a dismissal or its undo applies to, and how many it has changed. */
   public record DismissResult(int selected, int changed) {}
 
@@ -28,14 +42,14 @@ public record DeadLetterActions(DeploymentClient client) {
    */
   public ResendResult resend(
       DeadLetterFilter filter, HeaderOverrides overrides, Consumer<ResendProgress> progress) {
-    try (var reader = KafkaRecordReader.open(client.kafka());
-        var rules = ReplicaRules.read(client)) {
-      var resend = new ResendOperation(rules, reader, overrides);
-      try (var resender = DeadLetterResender.open(client, reader, resend.builder())) {
+    try (var reader = cluster.reader()) {
+      var resend = operation(reader, overrides);
+      try (var resender = DeadLetterResender.open(cluster, reader, resend.builder(), wall)) {
         // Listing after fencing sees the markers of every earlier resend.
         DeadLetterListing listing =
-            new DeadLetters(client.ports().cluster(), client::deadLetterTopics).find(filter);
+            new DeadLetters(cluster, resend.rules()::deadLetterTopics).find(filter);
         return resend.run(
+            cluster,
             listing,
             Deadline.UNLIMITED,
             (plan, precondition) -> {
@@ -59,10 +73,9 @@ public record DeadLetterActions(DeploymentClient client) {
    * @param limit the time after which no further dead letter is checked
    */
   public ResendResult dryRun(DeadLetterListing listing, HeaderOverrides overrides, Duration limit) {
-    try (var reader = KafkaRecordReader.open(client.kafka());
-        var rules = ReplicaRules.read(client)) {
-      return new ResendOperation(rules, reader, overrides)
-          .run(listing, limit, (_, _) -> Map.of())
+    try (var reader = cluster.reader()) {
+      return operation(reader, overrides)
+          .run(cluster, listing, limit, (_, _) -> Map.of())
           .withNothingSent();
     } catch (ConfigurationException | ServiceUnavailableException e) {
       return ResendResult.unchecked(listing)
@@ -71,11 +84,17 @@ public record DeadLetterActions(DeploymentClient client) {
     }
   }
 
+  private ResendOperation operation(RecordReader reader, HeaderOverrides overrides) {
+    SettingsTimeline rules = settings.get();
+    return new ResendOperation(
+        table, wall, RejectionForecast.of(rules, producerCluster), rules, reader, overrides);
+  }
+
   /** Dismisses the open dead letters of a listing, or reopens its dismissed ones. */
   public DismissResult dismiss(DeadLetterListing listing, boolean undo) {
     List<DeadLetterMetadata> letters = listing.toDismiss(undo);
     if (!letters.isEmpty()) {
-      client.produce(
+      cluster.produce(
           letters.stream().map(letter -> MarkerRecords.dismissalOf(letter, undo)).toList());
     }
     return new DismissResult(letters.size(), letters.size());

@@ -1,15 +1,14 @@
 package io.delayline.ops.action.resend;
 
 import io.delayline.adapter.kafka.KafkaProblems;
-import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.source.Cluster;
 import io.delayline.relay.intake.RecordReader;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,11 +46,16 @@ public final class DeadLetterResender implements AutoCloseable {
   private final Producer<byte[], byte[]> producer;
   private final RecordReader reader;
   private final ResendRecordBuilder recordBuilder;
+  private final InstantSource wall;
 
   DeadLetterResender(
-      Producer<byte[], byte[]> producer, RecordReader reader, ResendRecordBuilder recordBuilder) {
+      Producer<byte[], byte[]> producer,
+      RecordReader reader,
+      ResendRecordBuilder recordBuilder,
+      InstantSource wall) {
     this.producer = producer;
     this.reader = reader;
+    this.wall = wall;
     this.recordBuilder = recordBuilder;
   }
 
@@ -61,16 +65,16 @@ public final class DeadLetterResender implements AutoCloseable {
    * @param reader fetches the dead letters' payloads
    */
   public static DeadLetterResender open(
-      DeploymentClient client, RecordReader reader, ResendRecordBuilder recordBuilder) {
-    String id = "delayline-dead-letters-" + client.groupId();
-    Producer<byte[], byte[]> producer = OperatorClients.producer(client.kafka(), id);
+      Cluster cluster, RecordReader reader, ResendRecordBuilder recordBuilder, InstantSource wall) {
+    String id = "delayline-dead-letters-" + cluster.groupId();
+    Producer<byte[], byte[]> producer = cluster.producer(id);
     try {
       producer.initTransactions();
     } catch (KafkaException e) {
       producer.close(CLOSE_TIMEOUT);
       throw e;
     }
-    return new DeadLetterResender(producer, reader, recordBuilder);
+    return new DeadLetterResender(producer, reader, recordBuilder, wall);
   }
 
   /**
@@ -122,7 +126,7 @@ public final class DeadLetterResender implements AutoCloseable {
       List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
       for (PlannedResend resend : batch) {
         List<SourceRecord> copies =
-            recordBuilder.build(read(reader, resend), resend, Instant.now());
+            recordBuilder.build(read(reader, resend), resend, wall.instant());
         distinct.of(resend.letter(), copies).stream()
             .map(DeadLetterResender::toProducerRecord)
             .forEach(records::add);

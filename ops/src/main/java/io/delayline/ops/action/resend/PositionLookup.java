@@ -3,10 +3,12 @@ package io.delayline.ops.action.resend;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourcePartition;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.intake.RecordReader;
+import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.common.TopicPartition;
 
 /**
  * Finds out when the record in a dead letter was written.
@@ -36,14 +37,14 @@ record PositionLookup(RecordReader originals) {
    * looked up in offset order.
    */
   static PositionLookup bestEffort(RecordReader reader, Set<String> delayTopics) {
-    Set<TopicPartition> unreadable = new HashSet<>();
+    Set<SourcePartition> unreadable = new HashSet<>();
     return new PositionLookup(origin -> {
-      var partition = new TopicPartition(origin.topic(), origin.partition());
+      var partition = SourcePartition.of(origin);
       try {
         return delayTopics.contains(origin.topic()) && !unreadable.contains(partition)
             ? reader.read(origin)
             : Optional.empty();
-      } catch (ServiceUnavailableException e) {
+      } catch (ServiceUnavailableException | ConfigurationException _) {
         unreadable.add(partition);
         return Optional.empty();
       }

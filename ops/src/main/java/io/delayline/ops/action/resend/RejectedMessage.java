@@ -10,7 +10,7 @@ import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
-import io.delayline.ops.fact.deadletter.RejectedRecord;
+import io.delayline.ops.fact.id.IdRecords;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.RecordDecoder;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ record RejectedMessage(
         List<Header> headers = new ArrayList<>(form);
         headers.removeIf(header -> !decidesDueTime(header.name(), form));
         headers.add(Header.of(HeaderNames.TOPIC, target));
-        RejectedRecord.keyOf(headers).ifPresent(ids::add);
+        IdRecords.keyOf(headers).ifPresent(ids::add);
         var record = new SourceRecord(written.origin(), written.timestamp(), null, null, headers);
         decoder
             .decode(record, written.timestamp())

@@ -1,6 +1,5 @@
 package io.delayline.ops.action.resend;
 
-import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexRange;
 import io.delayline.model.RecordOrigin;
@@ -8,18 +7,24 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.ops.action.resend.ResendRecordBuilder.NotResendableException;
 import io.delayline.ops.base.Deadline;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.deadletter.DeadLetterListing;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.ops.fact.deadletter.ResendMarkers;
-import io.delayline.ops.fact.settings.ReplicaRules;
+import io.delayline.ops.fact.id.IdRecords;
+import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.ops.fact.topic.RejectionForecast;
+import io.delayline.ops.fact.topic.TopicRetention;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.table.Table;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.intake.RecordReader;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -32,11 +37,21 @@ import java.util.function.Function;
 /**
  * The steps that a resend and its dry run share: plan, check, and pass on what can be sent.
  *
- * @param reader reads the dead letters
+ * @param reader reads the dead letters and their originals
  */
-record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides overrides) {
+record ResendOperation(
+    Table table,
+    InstantSource wall,
+    RejectionForecast forecast,
+    SettingsTimeline rules,
+    RecordReader reader,
+    HeaderOverrides overrides) {
   /** The index sorts by timestamp, so its last entry need not be the latest. */
   private static final int LATEST_MESSAGES = 10;
+
+  private static final String INCOMPLETE =
+      "This preview has not read all cancels and replacements. The resend does, and may find more"
+          + " messages withdrawn.";
 
   /** Writes the copies, and returns the error for each dead letter that it did not send. */
   interface Sender {
@@ -44,42 +59,51 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
         List<PlannedResend> plan, DeadLetterResender.Precondition precondition);
   }
 
-  private DeploymentClient client() {
-    return rules.client();
-  }
-
   ResendRecordBuilder builder() {
     return new ResendRecordBuilder(
-        client().config().topics().inOrder(), overrides, rules.decoder());
+        rules.config().topics().inOrder(), overrides, rules.newRecordDecoder());
   }
 
   /**
    * @param limit applies to the reading of originals, again to that of requests, and again to the
    *     checks
    */
-  ResendResult run(DeadLetterListing listing, Duration limit, Sender sender) {
-    try (var ports = client().ports()) {
-      RejectionForecast forecast =
-          RejectionForecast.of(ports.readSettings(), ports.producerCluster());
-      try (var sources = new DeploymentSources(client(), forecast::topic, limit)) {
-        var withdrawals = new WithdrawalCheck(sources, rules);
-        List<PlannedResend> plan =
-            plan(ResendMarkers.withoutDuplicates(listing.open()), withdrawals, limit);
-        return checkAndSend(
-                listing,
-                plan,
-                forecast,
-                Deadline.after(limit),
-                checked -> sender.send(checked, withdrawals::requireNoNewRequest))
-            .withWarnings(sources.warnings());
-      }
+  ResendResult run(Cluster cluster, DeadLetterListing listing, Duration limit, Sender sender) {
+    var stored =
+        new StoredRequests(
+            table,
+            Withdrawals.forFew(table, wall),
+            rules.config().cancellation().idIndex(),
+            Deadline.after(limit));
+    try (var withdrawals =
+        new WithdrawalCheck(new IdRecords(cluster, rules), stored, this::keptSince, limit)) {
+      PositionLookup positions =
+          PositionLookup.bestEffort(reader, rules.config().topics().delayTopics());
+      List<PlannedResend> plan =
+          new ResendPlanner(reader, positions.within(limit), overrides, withdrawals)
+              .plan(ResendMarkers.withoutDuplicates(listing.open()));
+      return checkAndSend(
+              listing,
+              plan,
+              stored,
+              Deadline.after(limit),
+              checked -> sender.send(checked, withdrawals::requireNoNewRequest))
+          .withWarnings(withdrawals.isComplete() ? List.of() : List.of(INCOMPLETE));
     }
+  }
+
+  private synchronized Instant keptSince(String delayTopic) {
+    Instant now = wall.instant();
+    return Collections.min(
+        List.of(
+            TopicRetention.expiresBefore(forecast.topic(delayTopic).configs(), now),
+            now.minus(rules.config().parking().ttlGrace())));
   }
 
   private ResendResult checkAndSend(
       DeadLetterListing listing,
       List<PlannedResend> plan,
-      RejectionForecast forecast,
+      StoredRequests stored,
       Deadline deadline,
       Function<List<PlannedResend>, Map<RecordOrigin, String>> send) {
     Map<RecordOrigin, String> errors = new LinkedHashMap<>();
@@ -96,8 +120,8 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
         break;
       }
       try {
-        requireNoNewerMessage(resend);
-        dueTimes.put(resend.letter().position(), check.dueTimes(resend, Instant.now()));
+        requireNoNewerMessage(resend, stored);
+        dueTimes.put(resend.letter().position(), check.dueTimes(resend, wall.instant()));
       } catch (NotResendableException e) {
         errors.put(resend.letter().position(), String.valueOf(e.getMessage()));
       }
@@ -106,7 +130,7 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
     errors.putAll(
         send.apply(
             plan.stream().filter(each -> dueTimes.containsKey(each.letter().position())).toList()));
-    return ResendResult.of(listing, plan, builder(), errors, dueTimes)
+    return ResendResult.of(listing, plan, builder(), errors, dueTimes, wall.instant())
         .withWarnings(plan.isEmpty() ? List.of() : warnings(doubts.values(), unchecked));
   }
 
@@ -125,21 +149,12 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
     return warnings;
   }
 
-  private List<PlannedResend> plan(
-      List<DeadLetterMetadata> letters, WithdrawalCheck withdrawals, Duration limit) {
-    try (var originals = KafkaRecordReader.open(client().kafka())) {
-      PositionLookup positions =
-          PositionLookup.bestEffort(originals, client().config().topics().delayTopics());
-      return new ResendPlanner(reader, positions.within(limit), overrides, withdrawals)
-          .plan(letters);
-    }
-  }
-
   /**
    * Refuses to resend the definition of a series if a newer message has the same id. The copy would
    * get a new timestamp, and so would cancel that message.
    */
-  private void requireNoNewerMessage(PlannedResend resend) throws NotResendableException {
+  private void requireNoNewerMessage(PlannedResend resend, StoredRequests stored)
+      throws NotResendableException {
     DeadLetterMetadata letter = resend.letter();
     if (resend.isWithdrawn() || !letter.record().isDefinition()) {
       return;
@@ -147,11 +162,11 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
     var written = resend.upTo().orElse(new RecordPosition(letter.time(), letter.position()));
     Optional<RecordPosition> newer =
         letter.record().key().flatMap(overrides::applyTo).stream()
-            .filter(key -> client().config().cancellation().idIndex().matches(key.topic()))
+            .filter(key -> rules.config().cancellation().idIndex().matches(key.topic()))
             .map(key -> IndexRange.all(key, IndexEntry.EntryKind.MESSAGE))
-            .flatMap(range -> client().table().idIndex().latest(range, LATEST_MESSAGES).stream())
+            .flatMap(range -> table.stores().idIndex().latest(range, LATEST_MESSAGES).stream())
             .map(IndexEntry::position)
-            .filter(position -> client().arrivals().writeOrder().isAfter(position, written))
+            .filter(position -> stored.order().isAfter(position, written))
             .findFirst();
     if (newer.isPresent()) {
       throw new NotResendableException(

@@ -52,7 +52,8 @@ public record ResendResult(
       List<PlannedResend> plan,
       ResendRecordBuilder builder,
       Map<RecordOrigin, String> errors,
-      Map<RecordOrigin, List<Instant>> dueTimes) {
+      Map<RecordOrigin, List<Instant>> dueTimes,
+      Instant now) {
     List<PlannedResend> done =
         plan.stream().filter(resend -> !errors.containsKey(resend.letter().position())).toList();
     List<PlannedResend> sent = done.stream().filter(resend -> !resend.isWithdrawn()).toList();
@@ -89,7 +90,7 @@ public record ResendResult(
                 .flatMap(
                     each -> dueTimes.getOrDefault(each.letter().position(), List.of()).stream())
                 .toList(),
-            Instant.now()),
+            now),
         warnings);
   }
 

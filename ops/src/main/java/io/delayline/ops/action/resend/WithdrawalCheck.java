@@ -4,25 +4,32 @@ import io.delayline.config.Config;
 import io.delayline.feature.purge.PurgeRule;
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.series.ScheduleComparison;
+import io.delayline.model.ApplicationId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.action.resend.ResendRecordBuilder.NotResendableException;
 import io.delayline.ops.base.ConcurrentReads;
-import io.delayline.ops.fact.settings.ReplicaRules;
+import io.delayline.ops.base.Lazy;
+import io.delayline.ops.fact.id.IdRecords;
+import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.order.WriteOrder;
 import io.delayline.relay.headers.RecordDecoder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +39,7 @@ import java.util.stream.Stream;
  * <p>The requests come from the delay topics, so one counts whether it is unread, was too late or
  * has found nothing. An instance serves one resend. Only calls of {@link #of} may overlap.
  */
-final class WithdrawalCheck {
+final class WithdrawalCheck implements AutoCloseable {
   private record Source(String topic, int partition) {}
 
   /** The requests of one name. Its memory does not grow with the number of replacements. */
@@ -41,7 +48,12 @@ final class WithdrawalCheck {
     final Set<WrittenRequest> definitions = new LinkedHashSet<>();
   }
 
-  private final WithdrawalSources sources;
+  private final IdRecords records;
+  private final StoredRequests table;
+  private final Function<String, Instant> keptSince;
+  private final Duration scanTime;
+  private final Lazy<IdRecords.Tail> tail;
+  private final Set<IndexKey> ids = new HashSet<>();
   private final Config config;
   private final RecordDecoder decoder;
   private final boolean hasRequests;
@@ -52,12 +64,27 @@ final class WithdrawalCheck {
   private final Map<Object, WrittenRequest> newRequests = new HashMap<>();
 
   private WriteOrder order = WriteOrder.BY_TIMESTAMP;
+  private boolean hasScannedAll = true;
 
-  WithdrawalCheck(WithdrawalSources sources, ReplicaRules rules) {
-    this.sources = sources;
-    this.config = rules.client().config();
+  /**
+   * @param keptSince returns the time since which the requests of a delay topic, or their effects,
+   *     are kept
+   * @param scanTime after which a preview stops reading a delay topic
+   */
+  WithdrawalCheck(
+      IdRecords records,
+      StoredRequests table,
+      Function<String, Instant> keptSince,
+      Duration scanTime) {
+    this.records = records;
+    this.table = table;
+    this.keptSince = keptSince;
+    this.scanTime = scanTime;
+    this.tail = new Lazy<>(records::tail);
+    SettingsTimeline rules = records.settings();
+    this.config = rules.config();
     // A request counts even if a setting has made the relay reject it, as it did the message.
-    this.decoder = ReplicaRules.lenientDecoder(config);
+    this.decoder = rules.lenientDecoder();
     this.hasRequests =
         rules.warning().isPresent() || config.cancellation().mode() != Config.CancelMode.OFF;
   }
@@ -82,20 +109,33 @@ final class WithdrawalCheck {
           .computeIfAbsent(message.letter().position(), _ -> new ArrayList<>())
           .add(message);
       message.names().forEach(name -> requests.putIfAbsent(name, new Requests()));
+      ids.addAll(message.ids());
+      message
+          .dueTimes()
+          .forEach(
+              key -> ids.add(new IndexKey(key.topic(), new ApplicationId(key.id().delayId()))));
     }
-    readIndex(sources.table(), named);
+    readIndex(named);
     Instant since = named.stream().map(this::earliestRequest).min(Instant::compareTo).orElseThrow();
-    sources.scan(since, this::add);
+    var _ = tail.get(); // before the scan, to leave no gap
+    hasScannedAll =
+        records.scan(
+            ids::contains,
+            records.all().since(since).within(scanTime),
+            record -> {
+              add(record);
+              return true;
+            });
     resent.forEach(this::add);
   }
 
-  private void readIndex(WithdrawalSources.Table table, List<RejectedMessage> messages) {
+  private void readIndex(List<RejectedMessage> messages) {
     order = table.order();
     ConcurrentReads.forEach(
         messages,
         message ->
             message.ids().stream()
-                .flatMap(id -> table.requests(id, message.written().timestamp()).stream())
+                .flatMap(id -> table.of(id, message.written().timestamp()).stream())
                 .forEach(entry -> add(WrittenRequest.of(entry))));
   }
 
@@ -158,7 +198,7 @@ final class WithdrawalCheck {
           "It is unknown whether it was sent before or after %s, which is in another partition. Give all records of an id the same key."
               .formatted(doubt.get().describe()));
     }
-    return message.letter().time().isBefore(sources.keptSince(message.written().origin().topic()))
+    return message.letter().time().isBefore(keptSince.apply(message.written().origin().topic()))
         ? new Withdrawal.Unknown(
             "It is older than the delay topic's retention and DELAYLINE_TTL_GRACE, so it is unknown"
                 + " whether it was cancelled since.")
@@ -167,7 +207,7 @@ final class WithdrawalCheck {
 
   /** The time of the rejection stands in for the due time, which may be invalid. */
   private Withdrawal byPurge(RejectedMessage message) {
-    PurgeRules rules = sources.table().purges();
+    PurgeRules rules = table.purges();
     Instant rejected = message.letter().time();
     for (PurgeRule rule : rules.rules()) {
       if (!message.targets().contains(rule.target())) {
@@ -214,9 +254,7 @@ final class WithdrawalCheck {
 
   private boolean hasMarker(RejectedMessage message) {
     return !message.letter().passedCancelCheck()
-        && message.dueTimes().stream()
-            .map(sources.table()::markers)
-            .anyMatch(markers -> markers.containsForCertain(message.written()));
+        && message.dueTimes().stream().anyMatch(key -> table.hasMarker(key, message.written()));
   }
 
   /**
@@ -236,11 +274,14 @@ final class WithdrawalCheck {
     if (messages.isEmpty()) {
       return;
     }
-    sources.scanNew(record ->
-        WrittenRequest.in(record, decoder).stream()
-            .filter(request -> requests.containsKey(request.name()))
-            .filter(request -> !own.contains(request.origin()))
-            .forEach(request -> newRequests.put(request.name(), request)));
+    tail.get()
+        .readNew(
+            ids::contains,
+            record ->
+                WrittenRequest.in(record, decoder).stream()
+                    .filter(request -> requests.containsKey(request.name()))
+                    .filter(request -> !own.contains(request.origin()))
+                    .forEach(request -> newRequests.put(request.name(), request)));
     Optional<WrittenRequest> found =
         messages.stream()
             .flatMap(RejectedMessage::names)
@@ -251,5 +292,15 @@ final class WithdrawalCheck {
           "Its id has %s, which is newer than this resend or follows an open transaction. Repeat the resend."
               .formatted(found.get().describe()));
     }
+  }
+
+  /** Returns false if a time limit has left requests unread. */
+  boolean isComplete() {
+    return hasScannedAll && table.isComplete();
+  }
+
+  @Override
+  public void close() {
+    tail.ifPresent(IdRecords.Tail::close);
   }
 }

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.apache.kafka.common.header.Header;
 
 /** Compares the records that arrive with those sent over one path. Duplicates are allowed. */
 final class SmokePathVerifier {
@@ -83,10 +82,11 @@ final class SmokePathVerifier {
               .map(error -> "a record was rejected as " + error.code() + ": " + error.detail())
               .orElse(unwantedDelivery));
     }
-    Header trace = smoke.record().headers().lastHeader(SmokeRecord.TRACE_HEADER);
+    byte[] trace = smoke.record().headers().lastHeader(SmokeRecord.TRACE_HEADER).value();
     String traceName = (smoke.isSeries() ? "delayed-" : "") + SmokeRecord.TRACE_HEADER;
-    Header received = arrival.record().headers().lastHeader(traceName);
-    if (received == null || !Arrays.equals(trace.value(), received.value())) {
+    if (WatchedRecord.lastValue(arrival.record(), traceName)
+        .filter(value -> Arrays.equals(trace, value))
+        .isEmpty()) {
       problems.add("a record's traceparent header was lost or changed; check the interceptors");
     }
     if (arrival.lateness().filter(Duration::isNegative).isPresent()) {

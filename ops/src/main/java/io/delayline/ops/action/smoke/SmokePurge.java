@@ -3,8 +3,8 @@ package io.delayline.ops.action.smoke;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.action.purge.PurgeEditor;
 import io.delayline.ops.base.terminal.TerminalText;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.topic.PurgeRange;
+import io.delayline.ops.source.table.Table;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,12 +19,14 @@ final class SmokePurge implements AutoCloseable {
   /** Removes the purge of a command that was killed. */
   private static final Duration LIFETIME = Duration.ofHours(2);
 
-  private final DeploymentClient client;
+  private final Table table;
+  private final InstantSource wall;
   private final String target;
   private Optional<String> id = Optional.empty();
 
-  SmokePurge(DeploymentClient client, String target) {
-    this.client = client;
+  SmokePurge(Table table, InstantSource wall, String target) {
+    this.table = table;
+    this.wall = wall;
     this.target = target;
   }
 
@@ -50,7 +52,7 @@ final class SmokePurge implements AutoCloseable {
   }
 
   private PurgeEditor editor() {
-    return new PurgeEditor(client.table().purges(), InstantSource.system(), LIFETIME);
+    return new PurgeEditor(table.stores().purges(), wall, LIFETIME);
   }
 
   private static boolean succeeds(String consequence, Runnable action) {

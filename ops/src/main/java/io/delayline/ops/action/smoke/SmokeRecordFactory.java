@@ -5,14 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.delayline.config.Config;
 import io.delayline.feature.purge.PurgeMonitor;
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
+import io.delayline.feature.tier.SliceSchedule;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RetryPolicy;
 import io.delayline.model.Spread;
 import io.delayline.ops.action.smoke.SmokeRecord.Outcome;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.settings.DelayTopicSelector;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -103,7 +104,10 @@ final class SmokeRecordFactory {
     if (config.tier().bucket().isEmpty() || !config.tier().writes()) {
       return List.of();
     }
-    Instant due = parked.plusSeconds(DeploymentClient.sliceSchedule(config).windowSeconds());
+    Instant due =
+        parked.plusSeconds(
+            new SliceSchedule(config.shortDelay().limits(), InstantSource.fixed(parked))
+                .windowSeconds());
     return Stream.generate(SmokeRecordFactory::newKey)
         .limit(RECORDS_PER_ROUTE)
         .map(id -> with(message(id, due, SLICE_VALUE_BYTES, Outcome.DELIVERED), HeaderNames.ID, id))

@@ -9,10 +9,8 @@ import io.delayline.runtime.ConfigurationException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.ToIntFunction;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -43,12 +41,12 @@ public final class CommandRunner {
 
   /** Adds {@code --help}, duration parsing and error handling to a command and its subcommands. */
   public static CommandLine create(Object command) {
-    return create(command, _ -> Optional.empty());
+    return create(command, (_, text) -> text);
   }
 
   /** Like {@link #create(Object)}; {@code explainer} can replace the message of a failure. */
   public static CommandLine create(
-      Object command, Function<Throwable, Optional<String>> explainer) {
+      Object command, BiFunction<Throwable, String, String> explainer) {
     CommandLine line = LiteralArguments.configure(new CommandLine(command));
     addHelp(line);
 
@@ -57,8 +55,8 @@ public final class CommandRunner {
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionStrategy(CommandRunner::execute)
         .setParameterExceptionHandler((e, _) -> reportUsageError(e, e.getCommandLine()))
-        .setExecutionExceptionHandler((e, failed, _) ->
-            reportFailure(e, explainer.apply(e).orElseGet(() -> describe(e)), failed));
+        .setExecutionExceptionHandler(
+            (e, failed, _) -> reportFailure(e, explainer.apply(e, describe(e)), failed));
   }
 
   /**
@@ -152,16 +150,13 @@ public final class CommandRunner {
     String message =
         failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     String cause = rootCause(failure).getMessage();
-    String text =
-        cause == null || cause.contains("\n") || message.contains(cause)
-            ? message
-            : message + ": " + cause;
-    return switch (failure) {
-      case ConfigurationException _ -> message; // already states the cause and the fix
-      case TimeoutException _ -> "Kafka request timed out. Check the brokers and retry: " + text;
-      case KafkaException _ -> "Kafka request failed: " + text;
-      default -> text;
-    };
+    // A ConfigurationException already states the cause and the fix.
+    return failure instanceof ConfigurationException
+            || cause == null
+            || cause.contains("\n")
+            || message.contains(cause)
+        ? message
+        : message + ": " + cause;
   }
 
   private static Throwable rootCause(Throwable failure) {

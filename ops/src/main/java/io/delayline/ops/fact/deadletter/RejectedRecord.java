@@ -4,16 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexKey;
-import io.delayline.model.ApplicationId;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
-import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.Sha256;
 import io.delayline.model.SourceRecord;
-import io.delayline.model.TargetRules;
 import io.delayline.model.WholeNumberParser;
+import io.delayline.ops.fact.id.IdRecords;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.UpToParameter;
 import java.nio.ByteBuffer;
@@ -60,7 +58,7 @@ public record RejectedRecord(
     return new RejectedRecord(
         hash(origin, created, letter, own),
         request.flatMap(text -> UpToParameter.parse(text).upTo()).or(() -> position(letter)),
-        keyOf(normalized),
+        IdRecords.keyOf(normalized),
         request.isPresent() || isDefinition,
         HeaderNormalizer.contains(normalized, HeaderNames.CANCEL),
         isDefinition);
@@ -83,21 +81,6 @@ public record RejectedRecord(
     }
     headers.removeIf(header -> HeaderNames.ON_REJECTION.contains(header.name()));
     return headers;
-  }
-
-  /** Returns the target and the {@code delay-id} in normalized headers, unless one is too long. */
-  public static Optional<IndexKey> keyOf(List<Header> headers) {
-    return Header.lastText(headers, HeaderNames.ID)
-        .filter(id -> !id.isEmpty() && id.getBytes(UTF_8).length <= MessageId.MAX_BYTES)
-        .map(id ->
-            new IndexKey(
-                Header.lastText(headers, HeaderNames.TOPIC).orElse(""), new ApplicationId(id)))
-        .filter(key -> key.topic().length() <= TargetRules.MAX_NAME);
-  }
-
-  /** Returns whether a record of a delay topic has this target and {@code delay-id}. */
-  public static boolean hasKey(SourceRecord record, IndexKey key) {
-    return keyOf(HeaderNormalizer.effective(record.headers())).equals(Optional.of(key));
   }
 
   /** Returns whether a dead letter without a timestamp holds this record of a delay topic. */

@@ -25,11 +25,10 @@ public record TopicRetention(Cluster cluster, InstantSource wall) {
   /** Kafka's default, for a topic whose configs may not be described. */
   private static final String DEFAULT_RETENTION_MS = "604800000";
 
-  /** Returns the time before which the topic's configs let records expire by age. */
-  public Instant expiresBefore(String topic) {
-    long millis =
-        Long.parseLong(cluster.configs(topic).getOrDefault(RETENTION_MS, DEFAULT_RETENTION_MS));
-    return millis < 0 ? Instant.MIN : wall.instant().minusMillis(millis);
+  /** Returns the time before which a topic's configs let records expire by age. */
+  public static Instant expiresBefore(Map<String, String> configs, Instant now) {
+    long millis = Long.parseLong(configs.getOrDefault(RETENTION_MS, DEFAULT_RETENTION_MS));
+    return millis < 0 ? Instant.MIN : now.minusMillis(millis);
   }
 
   /** Returns the latest time at which a partition begins that has lost records, if any has. */

@@ -1,7 +1,8 @@
 package io.delayline.ops.query.inspect;
 
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.config.Config;
 import io.delayline.ops.fact.stored.PromotionProgress;
+import io.delayline.ops.source.table.Table;
 import io.delayline.relay.checkpoint.Frontier;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,9 +24,8 @@ public record CheckpointReport(
       "The table has no frontier item: no replica has run yet, or the item was deleted."
           + " A running replica recreates it.";
 
-  public static CheckpointReport read(DeploymentClient client) {
-    return client
-        .progress()
+  public static CheckpointReport read(Table table, Config config, Instant now) {
+    return PromotionProgress.read(table.checkpoints(), config, now)
         .map(CheckpointReport::of)
         .orElse(new CheckpointReport(null, 0, List.of(), List.of(NO_FRONTIER)));
   }

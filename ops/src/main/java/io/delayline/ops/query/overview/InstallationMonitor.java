@@ -1,12 +1,14 @@
 package io.delayline.ops.query.overview;
 
-import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.config.Config;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.stored.PromotionProgress;
+import io.delayline.ops.query.pending.BacklogQuery;
 import io.delayline.ops.query.pending.BacklogReport;
 import io.delayline.ops.query.pending.OverdueMessages;
-import io.delayline.ops.wiring.PendingWiring;
+import io.delayline.ops.query.pending.PendingCounter;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.Replicas;
+import io.delayline.ops.source.table.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,12 +33,22 @@ public final class InstallationMonitor implements AutoCloseable {
   private static final Duration SERVICE_PERIOD = Duration.ofSeconds(5);
   private static final Duration LONG_BACKLOG_PERIOD = Duration.ofSeconds(30);
 
-  private final DeploymentClient client;
-  private final InstantSource clock = InstantSource.system();
+  /** What the monitor asks. None of it may keep a reading, because a console runs for days. */
+  public record Sources(
+      Config config,
+      Cluster cluster,
+      Table table,
+      Replicas replicas,
+      BacklogQuery backlog,
+      PendingCounter counter,
+      InstantSource wall) {}
+
+  private final Sources sources;
+  private final InstantSource clock;
   private final ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor();
   private final ScheduledExecutorService sampler =
       Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
-  private final ReplicaScraper scraper = new ReplicaScraper();
+  private final ReplicaScraper scraper;
   private final QueueDepthReader queueReader;
   private final ReplicaRateHistory history = new ReplicaRateHistory();
   private final BackgroundRefreshCache<List<String>> members;
@@ -48,10 +60,12 @@ public final class InstallationMonitor implements AutoCloseable {
 
   private volatile ValueOrError<List<ReplicaSample>> replicas = ValueOrError.pending();
 
-  private InstallationMonitor(DeploymentClient client, List<String> addresses) {
-    this.client = client;
-    queueReader = new QueueDepthReader(client.config());
-    String table = "DynamoDB table " + client.config().parking().table();
+  private InstallationMonitor(Sources sources, List<String> addresses) {
+    this.sources = sources;
+    clock = sources.wall();
+    scraper = new ReplicaScraper(sources.replicas());
+    queueReader = new QueueDepthReader(sources.config());
+    String table = "DynamoDB table " + sources.config().parking().table();
     members =
         cached(
             "The Kafka consumer group", addresses.isEmpty() ? this::readMembers : () -> addresses);
@@ -70,8 +84,8 @@ public final class InstallationMonitor implements AutoCloseable {
    * @param addresses the replicas as {@code host:port}, or empty for the consumer group's members
    */
   @SuppressWarnings("FutureReturnValueIgnored") // sample() logs its own failures
-  public static InstallationMonitor start(DeploymentClient client, List<String> addresses) {
-    var monitor = new InstallationMonitor(client, addresses);
+  public static InstallationMonitor start(Sources sources, List<String> addresses) {
+    var monitor = new InstallationMonitor(sources, addresses);
     monitor.sampler.scheduleWithFixedDelay(
         monitor::sample, 0, SAMPLE_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
     monitor.overview(); // connects before the first page load
@@ -80,7 +94,7 @@ public final class InstallationMonitor implements AutoCloseable {
 
   /** Returns the latest readings without waiting for any service. */
   public InstallationOverview overview() {
-    Config config = client.config();
+    Config config = sources.config();
     ValueOrError<List<ReplicaSample>> sampled = replicas;
     var services =
         new InstallationOverview.Services(
@@ -104,7 +118,7 @@ public final class InstallationMonitor implements AutoCloseable {
     Optional<Duration> lateness = overview().lateness();
     return lateness.isEmpty() && consumerLag.get().optional().equals(Optional.of(0L))
         ? OverdueMessages.NONE
-        : PendingWiring.counter(client.ports()).overdue(topic, lateness);
+        : sources.counter().overdue(topic, lateness);
   }
 
   /** Returns the number of running replicas, asking Kafka if it is not known yet. */
@@ -133,25 +147,18 @@ public final class InstallationMonitor implements AutoCloseable {
   }
 
   private List<String> readMembers() {
-    Config config = client.config();
-    return ConsumerGroupMembers.of(
-            client.kafka(),
-            client.groupId(),
-            config.service().httpPort(),
-            BackgroundRefreshCache.TIMEOUT)
-        .addresses();
+    return sources.cluster().withTimeout(BackgroundRefreshCache.TIMEOUT).members().addresses();
   }
 
   private long readConsumerLag() {
-    return PendingWiring.backlog(client.ports()).laggingPartitions().stream()
+    return sources.backlog().laggingPartitions().stream()
         .mapToLong(BacklogReport.LaggingPartition::offsets)
         .sum();
   }
 
   private InstallationOverview.Promotion readPromotion() {
     PromotionProgress progress =
-        client
-            .progress()
+        PromotionProgress.read(sources.table().checkpoints(), sources.config(), clock.instant())
             .orElseThrow(
                 () -> new IllegalStateException("It has no checkpoint yet. Start a replica."));
     return new InstallationOverview.Promotion(
@@ -159,8 +166,7 @@ public final class InstallationMonitor implements AutoCloseable {
   }
 
   private InstallationOverview.Backlog readBacklog() {
-    return InstallationOverview.Backlog.of(
-        PendingWiring.backlog(client.ports()).summary(clock.instant()));
+    return InstallationOverview.Backlog.of(sources.backlog().summary(clock.instant()));
   }
 
   /** The counts cost about one read per day of backlog, so a long one is read less often. */
@@ -179,8 +185,7 @@ public final class InstallationMonitor implements AutoCloseable {
   public void close() {
     sampler.shutdownNow();
     readers.shutdownNow();
-    scraper.close();
-    readers.close(); // waits, so that the caller can close the client
+    readers.close(); // waits, so that the caller can close the ports
     queueReader.close();
   }
 }

@@ -3,23 +3,20 @@ package io.delayline.ops.query.overview;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.delayline.cli.RelayHttpClient;
-import java.net.URI;
-import java.net.http.HttpResponse;
+import io.delayline.ops.source.Replicas;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Reads the status and the counters of all replicas concurrently. */
-final class ReplicaScraper implements AutoCloseable {
+record ReplicaScraper(Replicas replicas) {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
           .build();
-
-  private final RelayHttpClient http = new RelayHttpClient();
 
   /** Returns one sample per address, including those that did not respond in time. */
   List<ReplicaSample> scrape(List<String> addresses) {
@@ -32,21 +29,23 @@ final class ReplicaScraper implements AutoCloseable {
         .thenCombine(
             get(address, "/metrics"),
             (status, metrics) ->
-                new ReplicaSample(address, parse(status), CounterValues.parse(metrics.body())))
+                new ReplicaSample(
+                    address, parse(address, status), CounterValues.parse(metrics.body())))
         .exceptionally(_ -> unreachable(address));
   }
 
-  private CompletableFuture<HttpResponse<String>> get(String address, String path) {
-    return http.get(URI.create("http://" + address + path), TIMEOUT);
+  private CompletableFuture<Replicas.Response> get(String address, String path) {
+    return replicas.get(address, path, TIMEOUT).thenApply(Optional::orElseThrow);
   }
 
-  private static ValueOrError<ReplicaSample.Status> parse(HttpResponse<String> response) {
+  private static ValueOrError<ReplicaSample.Status> parse(
+      String address, Replicas.Response response) {
     try {
       return ValueOrError.of(JSON.readValue(response.body(), ReplicaSample.Status.class));
     } catch (JsonProcessingException e) {
       return ValueOrError.failed(
-          "GET %s returned HTTP %d without a replica's status. Check the port."
-              .formatted(response.uri(), response.statusCode()));
+          "GET http://%s/api/status returned HTTP %d without a replica's status. Check the port."
+              .formatted(address, response.status()));
     }
   }
 
@@ -55,10 +54,5 @@ final class ReplicaScraper implements AutoCloseable {
         "Replica %s does not respond. Check that it runs and that the console can reach its HTTP port."
             .formatted(address);
     return new ReplicaSample(address, ValueOrError.failed(error), CounterValues.ZERO);
-  }
-
-  @Override
-  public void close() {
-    http.close();
   }
 }

@@ -36,7 +36,7 @@ public final class DeliveryTableFormatter {
     return line(
         TerminalText.line(arrival.id().orElse(EMPTY_CELL), 22),
         TerminalText.line(
-            arrival.error().isPresent() ? "(rejected)" : arrival.record().topic(), 10),
+            arrival.error().isPresent() ? "(rejected)" : arrival.record().origin().topic(), 10),
         isLaterOccurrence(arrival) ? "series" : routes.label(arrival),
         arrival.due().map(this::clock).orElse(EMPTY_CELL),
         clock(arrival.arrived()),

@@ -1,76 +1,35 @@
 package io.delayline.ops.query.watch;
 
-import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.ops.base.terminal.ProgressReporter;
-import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.source.TopicScanner;
-import io.delayline.runtime.ConfigurationException;
+import io.delayline.ops.source.TopicFollower;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.common.TopicPartition;
+import java.util.function.Predicate;
 
-/** Follows topics from their end or beginning. Not thread-safe. */
-public final class TopicWatcher implements AutoCloseable {
-  private final Consumer<byte[], byte[]> consumer;
-  private final Set<String> deadLetterTopics;
-
-  private TopicWatcher(Consumer<byte[], byte[]> consumer, Set<String> deadLetterTopics) {
-    this.consumer = consumer;
-    this.deadLetterTopics = deadLetterTopics;
-  }
-
-  /**
-   * Opens the topics. Every record produced after this returns is read.
-   *
-   * @throws ConfigurationException if a topic does not exist
-   */
-  public static TopicWatcher open(
-      DeploymentClient client, Collection<String> topics, boolean fromBeginning) {
-    Consumer<byte[], byte[]> consumer = OperatorClients.consumer(client.kafka());
-    assign(consumer, topics, fromBeginning);
-    return new TopicWatcher(consumer, client.deadLetterTopics());
-  }
-
-  /** Closes the consumer if it fails. */
-  static void assign(
-      Consumer<byte[], byte[]> consumer, Collection<String> topics, boolean fromBeginning) {
-    try (var _ = ProgressReporter.start("Connecting to Kafka")) {
-      List<TopicPartition> partitions =
-          topics.stream()
-              .flatMap(topic -> new TopicScanner(consumer, topic).partitions().stream())
-              .toList();
-      consumer.assign(partitions);
-      if (fromBeginning) {
-        consumer.seekToBeginning(partitions);
-      } else {
-        consumer.seekToEnd(partitions);
-      }
-      // Seeks are lazy; position() resolves them now.
-      partitions.forEach(consumer::position);
-    } catch (RuntimeException e) {
-      consumer.close();
-      throw e;
-    }
-  }
-
+/** Parses the records that arrive in some topics. Not thread-safe. */
+public record TopicWatcher(TopicFollower follower, Set<String> deadLetterTopics)
+    implements AutoCloseable {
   /** Polls for the whole duration, so that a burst is returned in few batches. */
   public List<WatchedRecord> pollFor(Duration time) {
+    return pollFor(time, _ -> true);
+  }
+
+  /** Like the other method, but keeps only the matches. */
+  public List<WatchedRecord> pollFor(Duration time, Predicate<WatchedRecord> filter) {
     List<WatchedRecord> arrivals = new ArrayList<>();
-    long end = System.nanoTime() + time.toNanos();
-    for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
-      consumer
-          .poll(Duration.ofNanos(left))
-          .forEach(record -> arrivals.add(WatchedRecord.of(record, deadLetterTopics)));
-    }
+    follower.pollFor(
+        time,
+        record ->
+            Optional.of(WatchedRecord.of(record, deadLetterTopics))
+                .filter(filter)
+                .ifPresent(arrivals::add));
     return arrivals;
   }
 
   @Override
   public void close() {
-    consumer.close();
+    follower.close();
   }
 }

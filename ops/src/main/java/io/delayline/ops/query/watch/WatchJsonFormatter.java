@@ -1,7 +1,10 @@
 package io.delayline.ops.query.watch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.delayline.model.HeaderNames;
 import io.delayline.ops.base.RecordJson;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** Formats a record for {@code watch --json}: one line of ASCII, without losing any byte. */
 public final class WatchJsonFormatter {
@@ -11,9 +14,9 @@ public final class WatchJsonFormatter {
     var record = arrival.record();
     ObjectNode json =
         RecordJson.newObject()
-            .put("topic", record.topic())
-            .put("partition", record.partition())
-            .put("offset", record.offset())
+            .put("topic", record.origin().topic())
+            .put("partition", record.origin().partition())
+            .put("offset", record.origin().offset())
             .put("timestamp", arrival.arrived().toString());
     arrival.id().ifPresent(id -> json.put("id", id));
     arrival.due().ifPresent(due -> json.put("due", due.toString()));
@@ -24,7 +27,15 @@ public final class WatchJsonFormatter {
     RecordJson.putBytes(json, "key", record.key());
     RecordJson.putBytes(json, "value", record.value());
     var headers = json.putArray("headers");
-    record.headers().forEach(header -> RecordJson.addHeader(headers, header.key(), header.value()));
+    record
+        .headers()
+        .forEach(header -> RecordJson.addHeader(headers, header.name(), header.value()));
+    Optional.ofNullable(record.skipped())
+        .ifPresent(why ->
+            RecordJson.addHeader(
+                headers,
+                HeaderNames.DELAYED_ERROR_DETAIL,
+                why.detail().getBytes(StandardCharsets.UTF_8)));
     return RecordJson.line(json);
   }
 }

@@ -2,17 +2,15 @@ package io.delayline.ops.query.watch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.client.DelayedHeaders;
 import io.delayline.model.DerivedIds;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.MessageId;
+import io.delayline.model.SourceRecord;
+import io.delayline.ops.source.InheritedHeaders;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.header.Header;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A record consumed from a target or dead-letter topic, with its Delayline headers parsed. The
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param error present for a dead letter
  */
 public record WatchedRecord(
-    ConsumerRecord<byte[], byte[]> record,
+    SourceRecord record,
     Instant arrived,
     Optional<String> id,
     Optional<Instant> due,
@@ -36,19 +34,18 @@ public record WatchedRecord(
   public record ErrorHeaders(String code, String detail) {}
 
   /** Dead letters keep their original headers, so the topic determines which headers apply. */
-  public static WatchedRecord of(
-      ConsumerRecord<byte[], byte[]> record, Set<String> deadLetterTopics) {
-    boolean rejected = deadLetterTopics.contains(record.topic());
+  public static WatchedRecord of(SourceRecord record, Set<String> deadLetterTopics) {
+    boolean rejected = deadLetterTopics.contains(record.origin().topic());
     return new WatchedRecord(
         record,
-        Instant.ofEpochMilli(record.timestamp()),
+        record.timestamp(),
         id(record),
         rejected ? Optional.empty() : instant(record, HeaderNames.DELAYED_UNTIL),
         rejected ? Optional.empty() : instant(record, HeaderNames.DELAYED_CREATED),
         rejected ? rejection(record) : Optional.empty());
   }
 
-  private static Optional<ErrorHeaders> rejection(ConsumerRecord<byte[], byte[]> record) {
+  private static Optional<ErrorHeaders> rejection(SourceRecord record) {
     return text(record, HeaderNames.DELAYED_ERROR)
         .map(code ->
             new ErrorHeaders(code, text(record, HeaderNames.DELAYED_ERROR_DETAIL).orElse("")));
@@ -69,21 +66,21 @@ public record WatchedRecord(
   }
 
   String position() {
-    return record.topic() + "-" + record.partition() + "-" + record.offset();
+    return record.origin().toString();
   }
 
   /**
    * {@code delayed-id} without its {@code @<due>}; a rejected record still has the {@code delay-id}
    * it came with.
    */
-  private static Optional<String> id(ConsumerRecord<byte[], byte[]> record) {
+  private static Optional<String> id(SourceRecord record) {
     return text(record, HeaderNames.DELAYED_ID)
         .map(id -> DerivedIds.parseMessageId(id).map(MessageId::delayId).orElse(id))
         .or(() -> text(record, HeaderNames.ID))
         .or(() -> text(record, HeaderNames.DELAYED_ORIGIN));
   }
 
-  private static Optional<Instant> instant(ConsumerRecord<byte[], byte[]> record, String header) {
+  private static Optional<Instant> instant(SourceRecord record, String header) {
     try {
       return text(record, header)
           .map(Long::parseLong)
@@ -94,24 +91,17 @@ public record WatchedRecord(
     }
   }
 
-  private static Optional<String> text(ConsumerRecord<byte[], byte[]> record, String name) {
-    @Nullable Header header = record.headers().lastHeader(name);
-    if (header == null
-        || header.value() == null
-        || (HeaderNames.ON_DELIVERY.contains(name) && isCopy(record))) {
-      return Optional.empty();
-    }
-    return Optional.of(new String(header.value(), UTF_8));
+  private static Optional<String> text(SourceRecord record, String name) {
+    return lastValue(record, name)
+        .filter(_ -> !HeaderNames.ON_DELIVERY.contains(name) || !InheritedHeaders.areIn(record))
+        .map(value -> new String(value, UTF_8));
   }
 
-  /**
-   * Returns whether the record inherited its headers from a delivery to another topic. {@code
-   * DelayedHeaders} hides inherited headers when it is given the record, but not when it is given
-   * only the headers.
-   */
-  private static boolean isCopy(ConsumerRecord<byte[], byte[]> record) {
-    DelayedHeaders own = DelayedHeaders.of(record);
-    DelayedHeaders all = DelayedHeaders.of(record.headers());
-    return !own.due().equals(all.due()) || !own.deliveryId().equals(all.deliveryId());
+  /** Returns the bytes of a record's last header with this name. */
+  public static Optional<byte[]> lastValue(SourceRecord record, String name) {
+    return record.headers().reversed().stream()
+        .filter(header -> header.name().equals(name))
+        .findFirst()
+        .flatMap(header -> Optional.ofNullable(header.value()));
   }
 }

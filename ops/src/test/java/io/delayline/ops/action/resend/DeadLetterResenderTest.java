@@ -12,6 +12,7 @@ import io.delayline.ops.action.resend.ResendRecordBuilder.NotResendableException
 import io.delayline.relay.intake.RecordReader;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,8 @@ class DeadLetterResenderTest {
         new ResendRecordBuilder(
             Map.of("delay", "delay.dlt"),
             new HeaderOverrides(Map.of(), Set.of()),
-            OpsFixtures.decoder()));
+            OpsFixtures.decoder()),
+        InstantSource.system());
   }
 
   private static List<PlannedResend> letters(int... offsets) {
@@ -130,7 +132,8 @@ class DeadLetterResenderTest {
     new DeadLetterResender(
             producer,
             reader,
-            new ResendRecordBuilder(Map.of("delay", "delay.dlt"), overrides, OpsFixtures.decoder()))
+            new ResendRecordBuilder(Map.of("delay", "delay.dlt"), overrides, OpsFixtures.decoder()),
+            InstantSource.system())
         .send(letters, precondition, progress::add);
 
     List<Long> dueTimes =

@@ -14,9 +14,9 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.OpsFixtures;
 import io.delayline.ops.action.resend.ResendRecordBuilder.NotResendableException;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.ops.fact.deadletter.RejectedRecord;
+import io.delayline.ops.fact.settings.CommandSettings;
 import io.delayline.ops.fact.topic.RejectionForecast;
 import io.delayline.ops.source.TopicFacts;
 import io.delayline.order.RecordPosition;
@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,20 +44,17 @@ class ResendCheckTest {
           "compacted", new TopicFacts(false, 2, Map.of("cleanup.policy", "compact,delete")),
           "small", new TopicFacts(false, 2, Map.of("max.message.bytes", "100")));
 
-  private final DeploymentClient client =
-      OpsFixtures.offlineClient(
+  private final CommandSettings own =
+      CommandSettings.of(
           Map.of(
+              "DELAYLINE_KAFKA_BOOTSTRAP_SERVERS",
+              "127.0.0.1:1",
               "DELAYLINE_RETRY_SLOW",
               "1h 2h; jitter=20%",
               "DELAYLINE_TOPIC_TARGETS",
               "delay=orders,audit,missing,compacted,small"));
   private final Map<String, TopicFacts> topics = new HashMap<>(TOPICS);
   private boolean originalIsReadable = true;
-
-  @AfterEach
-  void close() {
-    client.close();
-  }
 
   /** Parses "name=value" pairs, separated by spaces. The default target is orders. */
   private static SourceRecord original(String headers) {
@@ -110,10 +106,10 @@ class ResendCheckTest {
         new ResendCheck(
             _ -> Optional.of(letter),
             new ResendRecordBuilder(
-                Map.of("delay", "delay.dlt"), overrides(changes), client.config().recordDecoder()),
+                Map.of("delay", "delay.dlt"), overrides(changes), own.config().recordDecoder()),
             new RejectionForecast(
-                OpsFixtures.sharedSettings(client.settings()),
-                client.kafka(),
+                OpsFixtures.sharedSettings(own.values()),
+                own.kafka(),
                 name -> topics.getOrDefault(name, new TopicFacts(false, 2, Map.of()))),
             _ -> {});
     return check
@@ -123,7 +119,11 @@ class ResendCheckTest {
   }
 
   private Instant due(String headers) {
-    return client.decode(original(headers)).messageToDeliver().orElseThrow().due();
+    return OpsFixtures.sharedSettings(own.values())
+        .decode(original(headers))
+        .messageToDeliver()
+        .orElseThrow()
+        .due();
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.requests.headers.RequestDecoder;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
@@ -12,12 +13,13 @@ import io.delayline.model.TargetRules;
 import io.delayline.model.TopicPatterns;
 import io.delayline.ops.OpsFixtures;
 import io.delayline.ops.action.resend.ResendRecordBuilder.NotResendableException;
+import io.delayline.ops.source.InMemoryCluster;
 import io.delayline.order.DelayTopicLog;
-import io.delayline.order.WriteOrder;
 import io.delayline.relay.headers.MessageDecoder;
 import io.delayline.relay.headers.RecordDecoder;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,8 +46,7 @@ class ResendPlannerTest {
   private final Map<RecordOrigin, SourceRecord> delayTopic = new HashMap<>();
   private final Map<String, String> overrides = new HashMap<>();
   private boolean hasTimestamps = true;
-  private WriteOrder offsets =
-      new WriteOrder(List.of(new DelayTopicLog("delay", "id", Instant.EPOCH)));
+  private DelayTopicLog log = new DelayTopicLog("delay", "id", Instant.EPOCH);
   private long clockErrorMillis;
 
   /** The nth record is written at the offset n, n milliseconds after 11:00. */
@@ -81,14 +82,16 @@ class ResendPlannerTest {
     var changes = new HeaderOverrides(overrides, Set.of());
     var builder = new ResendRecordBuilder(Map.of("delay", "delay.dlt"), changes, DECODER);
     var positions = new PositionLookup(origin -> Optional.ofNullable(delayTopic.get(origin)));
-    var sources = new FakeWithdrawalSources(); // The requests are only in the dead letters.
-    sources.order = offsets;
+    // The requests are only in the dead letters.
+    var cluster = new InMemoryCluster(InstantSource.fixed(NOW)).withTopics("delay");
+    var table = new TestTable();
+    table.markers().putTopicLog(log);
     var planner =
         new ResendPlanner(
             at -> Optional.of(letters.get((int) at.offset())),
             positions,
             changes,
-            sources.newCheck(Map.of()));
+            WithdrawalCheckTest.newCheck(Map.of(), cluster, table, Instant.MIN));
     var selected = letters.stream().map(OpsFixtures::metadata).toList();
     List<String> sent = new ArrayList<>();
     for (var resend : planner.plan(selected)) {
@@ -120,7 +123,7 @@ class ResendPlannerTest {
     reject("TARGET_NOT_ALLOWED", "delay-cancel", "true");
     assertThat(resend()).containsExactly("delay-cancel=true" + upTo(1));
 
-    offsets = new WriteOrder(List.of(new DelayTopicLog("delay", "other", NOON)));
+    log = new DelayTopicLog("delay", "other", NOON);
     assertThat(resend()).hasSize(2);
   }
 

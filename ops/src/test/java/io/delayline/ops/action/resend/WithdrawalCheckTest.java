@@ -4,6 +4,7 @@ import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.feature.purge.PurgeRule;
@@ -11,6 +12,7 @@ import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.tier.ObjectStore;
 import io.delayline.model.Bundle;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.Header;
@@ -18,13 +20,24 @@ import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
+import io.delayline.model.TopicPatterns;
 import io.delayline.ops.OpsFixtures;
 import io.delayline.ops.action.resend.ResendRecordBuilder.NotResendableException;
+import io.delayline.ops.base.Deadline;
+import io.delayline.ops.fact.id.IdRecords;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.InMemoryCluster;
+import io.delayline.ops.source.table.InMemoryTable;
+import io.delayline.ops.source.table.Table;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.delivery.OutgoingHeaders;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A message is written at noon and is due in an hour. No replica has read any request. */
 class WithdrawalCheckTest {
   private static final Instant DUE = NOON.plusSeconds(3_600);
+  private static final Instant NEVER = Instant.parse("2100-01-01T00:00:00Z");
   private static final Map<String, String> SETTINGS =
       Map.of(
           "DELAYLINE_TOPIC", "delay,billing",
@@ -76,11 +90,49 @@ class WithdrawalCheckTest {
     PURGE
   }
 
-  private final FakeWithdrawalSources sources = new FakeWithdrawalSources();
-  private WithdrawalCheck check = sources.newCheck(SETTINGS);
+  private final InMemoryCluster cluster =
+      new InMemoryCluster(InstantSource.fixed(NOON)).withTopics("delay", "billing");
+  private TestTable table = new TestTable();
+  private Instant keptSince = Instant.MIN;
+  private WithdrawalCheck check = newCheck(SETTINGS, cluster, table, keptSince);
   private String topic = "delay";
   private int partition;
   private int offset;
+
+  static WithdrawalCheck newCheck(
+      Map<String, String> settings, Cluster cluster, TestTable items, Instant keptSince) {
+    Map<String, String> all = new HashMap<>(settings);
+    all.put("DELAYLINE_CANCEL", "on");
+    Table table = InMemoryTable.of(items, ObjectStore.NONE);
+    var stored =
+        new StoredRequests(
+            table,
+            Withdrawals.forFew(table, InstantSource.fixed(NOON)),
+            TopicPatterns.ALL,
+            Deadline.after(Deadline.UNLIMITED));
+    return new WithdrawalCheck(
+        new IdRecords(cluster, OpsFixtures.sharedSettings(all)),
+        stored,
+        _ -> keptSince,
+        Deadline.UNLIMITED);
+  }
+
+  private void index(IndexEntry entry) {
+    table.idIndex().put(entry, NEVER);
+  }
+
+  private void purge(PurgeRule rule) {
+    table.setPurges(List.of(rule));
+  }
+
+  private static SourceRecord rejectOccurrence(SourceRecord definition, Instant due) {
+    List<Header> single =
+        OpsFixtures.headers(
+            "delay-topic", "orders", "delay-id", "a", "delay-until", due.toString());
+    return reject(
+        new SourceRecord(definition.origin(), NOON, null, null, single),
+        RejectReason.TARGET_REFUSED);
+  }
 
   /** Takes headers such as "for=1h". Later ones replace the default target and id. */
   private SourceRecord write(Instant at, String headers) {
@@ -92,7 +144,7 @@ class WithdrawalCheckTest {
     values.forEach((name, value) -> list.add(Header.of(name, value)));
     var record =
         new SourceRecord(new RecordOrigin(topic, partition, offset++), at, null, null, list);
-    sources.records.add(record);
+    cluster.put(record);
     return record;
   }
 
@@ -112,15 +164,15 @@ class WithdrawalCheckTest {
       case CANCEL_BY_DUE_TIME -> write(at, "id=" + id + " cancel=true until=" + DUE);
       case REPLACEMENT_BY_ID -> write(at, "replaces=any for=1d");
       case REPLACEMENT_BY_DUE_TIME -> write(at, "id=" + id + " for=1d replaces=" + DUE);
-      case NEW_SCHEDULE -> sources.index.add(entryOf(write(at, "every=2h")));
+      case NEW_SCHEDULE -> index(entryOf(write(at, "every=2h")));
       case PURGE ->
-          sources.purges.add(
+          purge(
               new PurgeRule("p", "orders", NOON.minusSeconds(60), at, at, at.plusSeconds(999_999)));
     }
   }
 
   private PlannedResend plan(SourceRecord letter, HeaderOverrides overrides) {
-    check = sources.newCheck(SETTINGS);
+    check = newCheck(SETTINGS, cluster, table, keptSince);
     return new ResendPlanner(
             _ -> Optional.of(letter), new PositionLookup(_ -> Optional.empty()), overrides, check)
         .plan(List.of(OpsFixtures.metadata(letter)))
@@ -169,7 +221,7 @@ class WithdrawalCheckTest {
     var resent =
         new SourceRecord(
             new RecordOrigin("delay", 0, offset++), copy.timestamp(), null, null, copy.headers());
-    sources.records.add(resent);
+    cluster.put(resent);
     SourceRecord again = reject(resent, RejectReason.TARGET_REFUSED);
     assertThat(judge(again)).isEqualTo(Withdrawal.NONE);
 
@@ -198,6 +250,13 @@ class WithdrawalCheckTest {
   }
 
   @Test
+  void aRequestCountsHoweverItsHeadersAreSpelled() {
+    SourceRecord letter = reject(Letter.FROM_INTAKE);
+    write(NOON.plusSeconds(1), "topic=orders\t id=\"a\" cancel=true");
+    assertThat(judge(letter)).isInstanceOf(Withdrawal.Found.class);
+  }
+
+  @Test
   void otherRecordsWithdrawNothing() {
     SourceRecord letter = reject(Letter.FROM_INTAKE);
     write(NOON.plusSeconds(1), "for=1h");
@@ -212,15 +271,9 @@ class WithdrawalCheckTest {
   @Test
   void anOccurrenceOutlastsItsDefinitionBeingSentAgainButNotAStop() {
     SourceRecord definition = write(NOON, "every=1h");
-    List<Header> single =
-        OpsFixtures.headers(
-            "delay-topic", "orders", "delay-id", "a", "delay-until", DUE.toString());
-    SourceRecord letter =
-        reject(
-            new SourceRecord(definition.origin(), NOON, null, null, single),
-            RejectReason.TARGET_REFUSED);
+    SourceRecord letter = rejectOccurrence(definition, DUE);
     write(DUE.plusSeconds(600), "every=60m");
-    sources.index.add(entryOf(definition));
+    index(entryOf(definition));
     assertThat(judge(letter)).isEqualTo(Withdrawal.NONE);
 
     write(DUE.plusSeconds(700), "cancel=true");
@@ -232,17 +285,11 @@ class WithdrawalCheckTest {
   void anOccurrenceOutlastsAStartOnTheTimesThatItsDefinitionHasInherited() {
     SourceRecord definition = write(NOON, "every=1h");
     Instant due = NOON.plusSeconds(600);
-    List<Header> single =
-        OpsFixtures.headers(
-            "delay-topic", "orders", "delay-id", "a", "delay-until", due.toString());
-    SourceRecord letter =
-        reject(
-            new SourceRecord(definition.origin(), NOON, null, null, single),
-            RejectReason.TARGET_REFUSED);
+    SourceRecord letter = rejectOccurrence(definition, due);
     write(DUE.plusSeconds(60), "every=1h until=" + due + " ends=" + DUE.plusSeconds(86_400));
     assertThat(judge(letter)).as("without the phase").isInstanceOf(Withdrawal.Found.class);
 
-    sources.index.add(entryOf(definition).withScheduled(Optional.of(new MessageId("a", due))));
+    index(entryOf(definition).withScheduled(Optional.of(new MessageId("a", due))));
 
     assertThat(judge(letter)).isEqualTo(Withdrawal.NONE);
   }
@@ -255,20 +302,20 @@ class WithdrawalCheckTest {
   void theTableStandsInForRecordsThatTheDelayTopicHasDeleted() {
     SourceRecord letter = reject(Letter.FROM_INTAKE);
     SourceRecord cancel = write(NOON.plusSeconds(1), "cancel=true");
-    sources.records.clear();
+    cluster.deleteBefore(SourcePartition.of(cancel.origin()), offset);
 
-    sources.index.add(entryOf(cancel));
+    index(entryOf(cancel));
     assertThat(judge(letter)).isInstanceOf(Withdrawal.Found.class);
-    sources.index.clear();
+    table = new TestTable();
     var key = new CancelKey("orders", new MessageId("a", DUE));
-    sources.markers.add(CancelMarker.of(key, RecordPosition.of(cancel)));
+    table.markers().putCancelled(CancelMarker.of(key, RecordPosition.of(cancel)), NEVER);
     assertThat(judge(letter)).isInstanceOf(Withdrawal.Found.class);
   }
 
   @Test
   void aDeadLetterThatHasOutlastedAllRequestsIsSentOnlyWithoutItsId() {
     SourceRecord letter = reject(Letter.FROM_DELIVERY);
-    sources.keptSince = DUE.plusSeconds(600);
+    keptSince = DUE.plusSeconds(600);
     assertThatThrownBy(() -> build(letter, new HeaderOverrides(Map.of(), Set.of())))
         .hasMessageContaining("--unset delay-id");
     assertThat(build(letter, new HeaderOverrides(Map.of(), Set.of("delay-id")))).hasSize(1);

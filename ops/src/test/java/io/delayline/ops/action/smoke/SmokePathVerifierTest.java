@@ -3,13 +3,14 @@ package io.delayline.ops.action.smoke;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.kafka.consumer.ConsumerRecordMapper;
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.Route;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.settings.CommandSettings;
 import io.delayline.ops.query.watch.WatchedRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,7 +111,8 @@ class SmokePathVerifierTest {
   void s3PathFailsIfItsRecordsArriveThroughTheTable() {
     var records = factory(Map.of("DELAYLINE_S3_BUCKET", "bucket")).records(SmokePath.S3, NOW);
     var s3 = new SmokePathVerifier(SmokePath.S3, records, TIMEOUT);
-    records.forEach(smoke -> s3.observe(WatchedRecord.of(consumed("orders", smoke), Set.of())));
+    records.forEach(smoke ->
+        s3.observe(WatchedRecord.of(ConsumerRecordMapper.of(consumed("orders", smoke)), Set.of())));
 
     s3.verifyTierUse(records.getLast().id()::equals);
     assertThat(s3.result().problems()).isEmpty();
@@ -157,26 +159,32 @@ class SmokePathVerifierTest {
   private static DelayedMessage decode(SmokeRecord smoke) {
     List<Header> headers = new ArrayList<>();
     smoke.record().headers().forEach(each -> headers.add(new Header(each.key(), each.value())));
-    try (DeploymentClient client = DeploymentClient.create(null, INDEXED)) {
-      return client
-          .decode(new SourceRecord(new RecordOrigin("delay", 0, 0), NOW, null, null, headers))
-          .messageToDeliver()
-          .orElseThrow();
-    }
+    return CommandSettings.of(INDEXED)
+        .config()
+        .recordDecoder()
+        .decode(new SourceRecord(new RecordOrigin("delay", 0, 0), NOW, null, null, headers), NOW)
+        .messageToDeliver()
+        .orElseThrow();
   }
 
   private static WatchedRecord arrival(SmokeRecord smoke, Instant due) {
     var record = consumed("orders", smoke);
     record.headers().add("delayed-traceparent", record.headers().lastHeader("traceparent").value());
     return new WatchedRecord(
-        record, due, Optional.empty(), Optional.of(due), Optional.empty(), Optional.empty());
+        ConsumerRecordMapper.of(record),
+        due,
+        Optional.empty(),
+        Optional.of(due),
+        Optional.empty(),
+        Optional.empty());
   }
 
   @Test
   void reportsAChangedValue() {
     verifier.observe(
         WatchedRecord.of(
-            new ConsumerRecord<>("orders", 0, 0, replacement.record().key(), new byte[1]),
+            ConsumerRecordMapper.of(
+                new ConsumerRecord<>("orders", 0, 0, replacement.record().key(), new byte[1])),
             Set.of()));
 
     assertThat(verifier.result().problems()).contains("a record arrived with a changed value");
@@ -186,7 +194,7 @@ class SmokePathVerifierTest {
   void reportsALostTraceHeader() {
     var record = consumed("orders", replacement);
     record.headers().remove("traceparent");
-    verifier.observe(WatchedRecord.of(record, Set.of()));
+    verifier.observe(WatchedRecord.of(ConsumerRecordMapper.of(record), Set.of()));
 
     assertThat(verifier.result().problems()).singleElement().asString().contains("traceparent");
   }
@@ -195,7 +203,7 @@ class SmokePathVerifierTest {
   void reportsTheCodeOfAnUnexpectedDeadLetter() {
     var record = consumed("delay.dlt", replacement);
     record.headers().add("delayed-error", "BAD_TARGET".getBytes(UTF_8));
-    verifier.observe(WatchedRecord.of(record, Set.of("delay.dlt")));
+    verifier.observe(WatchedRecord.of(ConsumerRecordMapper.of(record), Set.of("delay.dlt")));
 
     assertThat(verifier.result().problems()).singleElement().asString().contains("BAD_TARGET");
   }
@@ -208,7 +216,7 @@ class SmokePathVerifierTest {
   private void deliver(SmokeRecord smoke, long latenessMs) {
     verifier.observe(
         new WatchedRecord(
-            consumed("orders", smoke),
+            ConsumerRecordMapper.of(consumed("orders", smoke)),
             smoke.due().plusMillis(latenessMs),
             Optional.empty(),
             Optional.of(smoke.due()),
@@ -223,8 +231,6 @@ class SmokePathVerifierTest {
   }
 
   private static SmokeRecordFactory factory(Map<String, String> settings) {
-    try (DeploymentClient client = DeploymentClient.create(null, settings)) {
-      return new SmokeRecordFactory(client.config(), "orders", TIMEOUT);
-    }
+    return new SmokeRecordFactory(CommandSettings.of(settings).config(), "orders", TIMEOUT);
   }
 }

@@ -2,6 +2,7 @@ package io.delayline.ops.query.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.model.Header;
 import io.delayline.model.Route;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -36,10 +37,10 @@ class DeliveryTableFormatterTest {
                 WatchedRecordFixtures.delivered(
                     DUE.plusSeconds(seconds), 0, 5_000 + 1_000L * seconds))
             .map(arrival -> {
-              arrival
-                  .record()
-                  .headers()
-                  .add("delayed-origin", "delay-0-1".getBytes(StandardCharsets.UTF_8));
+              arrival =
+                  WatchedRecordFixtures.with(
+                      arrival,
+                      new Header("delayed-origin", "delay-0-1".getBytes(StandardCharsets.UTF_8)));
               return table.row(arrival).split(" +", -1)[2];
             })
             .toList();

@@ -2,6 +2,7 @@ package io.delayline.ops.query.watch;
 
 import io.delayline.compat.JsonFields;
 import io.delayline.compat.Released;
+import io.delayline.model.Header;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,7 @@ class ReleasedWatchJsonTest {
   @Test
   void keepsJsonFields() {
     WatchedRecord delivered = WatchedRecordFixtures.delivered(Instant.EPOCH, 12, 0);
-    delivered.record().headers().add("binary", new byte[] {-1});
+    delivered = WatchedRecordFixtures.with(delivered, new Header("binary", new byte[] {-1}));
     WatchedRecord rejected =
         WatchedRecordFixtures.on(
             "delay.dlt",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.delayline.model.Header;
 import java.io.IOException;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -13,12 +14,12 @@ class WatchJsonFormatterTest {
   @Test
   void printsTextAsTextAndOtherBytesAsBase64() throws IOException {
     WatchedRecord arrival = WatchedRecordFixtures.delivered(Instant.EPOCH, 12, 0);
-    arrival
-        .record()
-        .headers()
-        .add("text", "é\n\u009b".getBytes(UTF_8))
-        .add("binary", new byte[] {-1})
-        .add("absent", null);
+    arrival =
+        WatchedRecordFixtures.with(
+            arrival,
+            new Header("text", "é\n\u009b".getBytes(UTF_8)),
+            new Header("binary", new byte[] {-1}),
+            new Header("absent", null));
 
     String line = WatchJsonFormatter.format(arrival);
 

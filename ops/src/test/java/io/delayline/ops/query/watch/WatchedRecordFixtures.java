@@ -2,12 +2,14 @@ package io.delayline.ops.query.watch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.delayline.model.Header;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.SourceRecord;
+import io.delayline.ops.OpsFixtures;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.record.TimestampType;
+import java.util.stream.Stream;
 
 /** Builds records as they come out of the relay. */
 final class WatchedRecordFixtures {
@@ -15,23 +17,13 @@ final class WatchedRecordFixtures {
 
   /** Headers are given as name, value, name, value, …. */
   static WatchedRecord on(String topic, Instant timestamp, String... headers) {
-    RecordHeaders all = new RecordHeaders();
-    for (int i = 0; i < headers.length; i += 2) {
-      all.add(headers[i], headers[i + 1].getBytes(UTF_8));
-    }
     return WatchedRecord.of(
-        new ConsumerRecord<>(
-            topic,
-            1,
-            17,
-            timestamp.toEpochMilli(),
-            TimestampType.LOG_APPEND_TIME,
-            3,
-            5,
+        new SourceRecord(
+            new RecordOrigin(topic, 1, 17),
+            timestamp,
             "key".getBytes(UTF_8),
             "value".getBytes(UTF_8),
-            all,
-            Optional.empty()),
+            OpsFixtures.headers(headers)),
         Set.of("delay.dlt"));
   }
 
@@ -45,5 +37,13 @@ final class WatchedRecordFixtures {
         String.valueOf(due.toEpochMilli()),
         "delayed-created",
         String.valueOf(due.minusMillis(createdMsBefore).toEpochMilli()));
+  }
+
+  static WatchedRecord with(WatchedRecord arrival, Header... more) {
+    SourceRecord old = arrival.record();
+    List<Header> headers = Stream.concat(old.headers().stream(), Stream.of(more)).toList();
+    return WatchedRecord.of(
+        new SourceRecord(old.origin(), old.timestamp(), old.key(), old.value(), headers),
+        Set.of("delay.dlt"));
   }
 }

@@ -1,71 +1,62 @@
-package io.delayline.ops.query.watch;
+package io.delayline.ops.source;
 
-import io.delayline.adapter.kafka.OperatorClients;
+import io.delayline.adapter.kafka.consumer.ConsumerRecordMapper;
+import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Deadline;
-import io.delayline.ops.client.DeploymentClient;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 
-/**
- * Follows the relay's records in some topics, and in every topic that is created later. Those may
- * belong to other applications, so a failed read is only reported and retried. Not thread-safe.
- */
-public final class DeliveryWatcher implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+/** See {@link Cluster#followWithNewTopics}. */
+final class NewTopicsFollower implements TopicFollower {
   private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(1);
   private static final Duration DENIAL_PAUSE = Duration.ofSeconds(10);
 
-  private final Consumer<byte[], byte[]> consumer;
-  private final Set<String> deadLetterTopics;
+  private final org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer;
   private final Set<String> ignoredTopics;
+  private final Consumer<String> warnings;
   private Deadline nextDiscovery = Deadline.after(DISCOVERY_INTERVAL);
   private Deadline nextResume = Deadline.after(DENIAL_PAUSE);
 
-  /** Opens the topics at their end. */
-  public DeliveryWatcher(DeploymentClient client, Collection<String> topics) {
-    deadLetterTopics = client.deadLetterTopics();
-    consumer = OperatorClients.consumer(client.kafka());
-    TopicWatcher.assign(consumer, topics, false);
-    ignoredTopics = new HashSet<>(consumer.listTopics(TIMEOUT).keySet());
-    ignoredTopics.removeAll(topics);
+  /** The consumer already has its first topics. */
+  NewTopicsFollower(
+      org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer,
+      Consumer<String> warnings) {
+    this.consumer = consumer;
+    this.warnings = warnings;
+    ignoredTopics = new HashSet<>(consumer.listTopics(Duration.ofSeconds(10)).keySet());
+    consumer.assignment().forEach(partition -> ignoredTopics.remove(partition.topic()));
   }
 
-  /** Polls for the whole duration, and adds the failures to {@code warnings}. */
-  public List<WatchedRecord> pollFor(Duration time, Collection<String> warnings) {
-    List<WatchedRecord> arrivals = new ArrayList<>();
+  @Override
+  public void pollFor(Duration time, Consumer<SourceRecord> visitor) {
     long end = System.nanoTime() + time.toNanos();
     for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
       try {
         updateAssignment();
-        for (var record : consumer.poll(Duration.ofNanos(left))) {
-          WatchedRecord arrival = WatchedRecord.of(record, deadLetterTopics);
-          if (arrival.isFromRelay()) {
-            arrivals.add(arrival);
-          }
-        }
+        consumer
+            .poll(Duration.ofNanos(left))
+            .forEach(each -> visitor.accept(ConsumerRecordMapper.of(each)));
       } catch (TopicAuthorizationException e) {
         for (String topic : e.unauthorizedTopics()) {
-          warnings.add("Deliveries to %s are not shown. Grant Read on the topic.".formatted(topic));
+          warnings.accept(
+              "Deliveries to %s are not shown. Grant Read on the topic.".formatted(topic));
           consumer.pause(
               consumer.assignment().stream().filter(each -> each.topic().equals(topic)).toList());
         }
       } catch (KafkaException e) {
-        warnings.add("Deliveries are not shown where reading fails: " + e.getMessage());
+        warnings.accept("Deliveries are not shown where reading fails: " + e.getMessage());
         LockSupport.parkNanos(end - System.nanoTime());
       }
     }
-    return arrivals;
   }
 
   /** Drops the deleted partitions. The consumer reads new ones from their beginning. */
