@@ -12,7 +12,7 @@ import io.delayline.ops.SecurityPage.Grant;
 import io.delayline.ops.cli.CommandNames;
 import io.delayline.ops.cli.DelaylineCli;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.recovery.ClusterForRecovery;
+import io.delayline.ops.fact.topic.TopicRetention;
 import io.delayline.testkit.ScaledTimes;
 import java.io.IOException;
 import java.net.URI;
@@ -22,7 +22,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -459,7 +458,7 @@ class KafkaAclsIT {
 
   private void readHowCompleteTopicsAre() {
     try (DeploymentClient client = client("reader")) {
-      var kafka = new ClusterForRecovery(client, Instant.now(), Set::of);
+      var kafka = new TopicRetention(client.ports().cluster(), client.ports().wall());
       softly.assertThat(kafka.completeSince("delay.billing.dlt")).isEmpty();
 
       softly.assertThat(kafka.completeSince("invoices")).isEmpty();
@@ -476,7 +475,7 @@ class KafkaAclsIT {
     softly.assertThat(offsets(admin)).isEmpty();
 
     try (DeploymentClient client = client("relay")) {
-      var kafka = new ClusterForRecovery(client, Instant.now(), Set::of);
+      var kafka = new TopicRetention(client.ports().cluster(), client.ports().wall());
       softly
           .assertThatThrownBy(() -> kafka.completeSince("invoices"))
           .hasMessageContainingAll("DescribeConfigs", "topic invoices");

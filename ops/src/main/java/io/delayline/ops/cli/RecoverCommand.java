@@ -1,37 +1,19 @@
 package io.delayline.ops.cli;
 
-import io.delayline.adapter.aws.AwsClientFactory;
-import io.delayline.feature.journal.JournalStore;
 import io.delayline.model.MessageId;
-import io.delayline.model.PrintableText;
-import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.action.setup.AwsSetup;
 import io.delayline.ops.base.TimeArguments;
 import io.delayline.ops.cli.text.RecoveryText;
-import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.recovery.ClusterForRecovery;
-import io.delayline.ops.recovery.PurgeWait;
-import io.delayline.ops.recovery.QueueRecovery;
-import io.delayline.ops.recovery.RecoveredInstallation;
-import io.delayline.ops.recovery.Recovery;
-import io.delayline.ops.recovery.RecoveryBucket;
-import io.delayline.ops.recovery.RecoveryContext;
-import io.delayline.ops.recovery.RecoveryOptions;
-import io.delayline.ops.recovery.RecoveryPlan;
-import io.delayline.ops.recovery.RecoveryTable;
-import io.delayline.ops.recovery.ReplicaSettings;
-import io.delayline.runtime.ConfigurationException;
-import io.delayline.runtime.Host;
-import java.time.Duration;
+import io.delayline.ops.recovery.RecoveryRun;
+import io.delayline.ops.recovery.context.RecoveryOptions;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.RecoveryWiring;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -94,8 +76,6 @@ final class RecoverCommand implements Callable<Integer> {
   @Mixin private QueryResultPrinter output = new QueryResultPrinter();
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  private boolean hasCreated;
-
   /**
    * The JSON result.
    *
@@ -111,113 +91,26 @@ final class RecoverCommand implements Callable<Integer> {
     if (!dryRun && !confirmed) {
       Confirmation.requireTerminal("Add --yes or --dry-run.");
     }
-    try (DeploymentClient shell = connection.createClient()) {
-      String name = shell.config().parking().table();
-      Optional<RecoveryTable> namedCopy =
-          Optional.ofNullable(restoredTable).map(restored -> openCopy(shell, restored));
-      Optional<RecoveryTable> table =
-          AwsSetup.missing(shell.config()).contains("table " + name)
-              ? Optional.empty()
-              : Optional.of(open(shell, name));
-      boolean tableIsCopy =
-          restoredTable == null
-              ? table.isPresent() && new RecoveredInstallation(shell.config()).isTableRestored()
-              : name.equals(restoredTable);
-      Optional<RecoveryTable> copy = tableIsCopy ? table : namedCopy;
-      var settings =
-          new ReplicaSettings(
-              table.filter(_ -> !tableIsCopy).map(own -> own.stores().journal()),
-              copy.map(restored -> restored.stores().journal()),
-              options.damagedAt(),
-              shell.settings(),
-              DeploymentClient::readConfig);
-      try (DeploymentClient client = DeploymentClient.create(null, settings.values())) {
-        List<String> missing = AwsSetup.missing(client.config());
-        Optional<String> deletedBucket =
-            client.config().tier().bucket().filter(bucket -> missing.contains("bucket " + bucket));
-        var kafka =
-            new ClusterForRecovery(
-                client, options.damagedAt(), () -> heldTopics(client, table, options));
-        kafka.checkOffsetPermission(dryRun);
-        List<JournalStore> journals =
-            Stream.concat(table.stream(), copy.stream())
-                .map(each -> each.stores().journal())
-                .toList();
-        if (!dryRun && kafka.runningReplicas() > 0) {
-          prepareQueues(client, missing, journals, options);
-        }
-        var context =
-            new RecoveryContext(
-                settings,
-                options,
-                Instant.now(),
-                copy.filter(_ -> !tableIsCopy),
-                tableIsCopy,
-                kafka,
-                new RecoveryBucket(client.objects(), deletedBucket),
-                client::delayQueue,
-                Host.real());
-        var recovery = Recovery.survey(context, table, dryRun);
-        adviseOnDuration(options, now);
-        return recover(recovery, client, missing, journals, context);
-      }
+    try (InstallationPorts shell = connection.open()) {
+      RecoveryRun.Mode mode = confirmed ? RecoveryRun.Mode.CONFIRMED : RecoveryRun.Mode.ASK;
+      return print(
+          RecoveryWiring.run(
+              shell,
+              Optional.ofNullable(restoredTable),
+              options,
+              dryRun ? RecoveryRun.Mode.DRY_RUN : mode,
+              new TerminalOperator(options, now)));
     }
   }
 
-  private static Set<String> heldTopics(
-      DeploymentClient client, Optional<RecoveryTable> table, RecoveryOptions options) {
-    return table.isEmpty()
-        ? Set.of()
-        : new RecoveredInstallation(client.config()).topicsHeldSince(options.damagedAt());
-  }
-
-  private void adviseOnDuration(RecoveryOptions options, Instant now) {
-    if (!options(now.plusSeconds(1)).damagedAt().equals(options.damagedAt())) {
-      output.printText(
-          List.of(
-              "A duration counts from now. In every further run, use --damaged-at %s%s."
-                  .formatted(
-                      options.damagedAt(),
-                      damagedAt.contains("..") ? ".." + options.damagedUntil() : "")));
-    }
-  }
-
-  /**
-   * Creates missing queues if the operator has confirmed, and waits for a queue purge to end. The
-   * queues are created before the plan is made, because running replicas deliver nothing without
-   * them.
-   */
-  private void prepareQueues(
-      DeploymentClient client,
-      List<String> missing,
-      List<JournalStore> journals,
-      RecoveryOptions options)
-      throws InterruptedException {
-    if (confirmed && missing.stream().allMatch(resource -> resource.startsWith("queue "))) {
-      createMissing(client, missing, journals);
-    }
-    if (!missing.contains("queue " + client.config().shortDelay().delayQueue())) {
-      awaitPurge(options);
-    }
-  }
-
-  private void createMissing(
-      DeploymentClient client, List<String> missing, List<JournalStore> journals) {
-    if (!hasCreated && !missing.isEmpty()) {
-      AwsSetup.restore(client.config(), journals, line -> output.printText(List.of(line)));
-      hasCreated = true;
-    }
-  }
-
-  private void awaitPurge(RecoveryOptions options) throws InterruptedException {
-    Optional<Instant> end =
-        PurgeWait.end(options, AwsClientFactory.customEndpoint("Sqs"), Instant.now());
-    if (end.isPresent()) {
-      output.printText(
-          List.of(
-              "Waiting until %s, because SQS needs a minute for a purge.".formatted(end.get())));
-      Thread.sleep(Duration.between(Instant.now(), end.get()));
-    }
+  private int print(RecoveryRun.Result result) {
+    boolean recovered = result.hasRestored() && result.plan().gaps().isEmpty();
+    output.print(
+        new RecoveryReport(result.plan(), result.creates(), recovered),
+        result.hasRestored()
+            ? RecoveryText.result(result.plan())
+            : List.of("Nothing was changed."));
+    return recovered || dryRun ? 0 : 1;
   }
 
   private RecoveryOptions options(Instant now) {
@@ -246,86 +139,61 @@ final class RecoverCommand implements Callable<Integer> {
         Runtime.getRuntime().maxMemory());
   }
 
-  /**
-   * Plans and runs the recovery. With --yes and a copy of the table, the plan is printed only after
-   * the requests are restored, which saves one read of the copy.
-   */
-  private int recover(
-      Recovery recovery,
-      DeploymentClient client,
-      List<String> missing,
-      List<JournalStore> journals,
-      RecoveryContext context) {
-    boolean plansFirst = dryRun || !confirmed || context.copy().isEmpty();
-    if (plansFirst) {
-      output.printText(RecoveryText.plan(recovery.plan(), hasCreated ? List.of() : missing));
+  private final class TerminalOperator implements RecoveryRun.Operator {
+    private final RecoveryOptions options;
+    private final Instant now;
+
+    TerminalOperator(RecoveryOptions options, Instant now) {
+      this.options = options;
+      this.now = now;
     }
-    if (dryRun) {
-      searchFurther(recovery);
-    } else {
-      recovery.requireChoice();
+
+    @Override
+    public void warn(String problem) {
+      System.err.println("warning  " + problem);
     }
-    if (dryRun || !(confirmed || Confirmation.ask("Recover?", "Add --yes or --dry-run."))) {
-      output.print(
-          new RecoveryReport(recovery.plan(), missing, false), List.of("Nothing was changed."));
-      return dryRun ? 0 : 1;
+
+    @Override
+    public void tell(String line) {
+      output.printText(List.of(line));
     }
-    try {
-      createMissing(client, missing, journals);
-      RecoveryTable table = open(client, client.config().parking().table());
-      var installation = new RecoveredInstallation(client.config());
-      recovery.restoreRequests(table);
-      installation.acceptTableAfter(recovery);
-      RecoveryPlan plan = recovery.plan();
-      if (!plansFirst) {
-        output.printText(RecoveryText.plan(plan, missing));
+
+    @Override
+    public void surveyed() {
+      if (!options(now.plusSeconds(1)).damagedAt().equals(options.damagedAt())) {
+        tell(
+            "A duration counts from now. In every further run, use --damaged-at %s%s."
+                .formatted(
+                    options.damagedAt(),
+                    damagedAt.contains("..") ? ".." + options.damagedUntil() : ""));
       }
+    }
+
+    @Override
+    public void planned(RecoveryPlan plan, List<String> creates) {
+      output.printText(RecoveryText.plan(plan, creates));
+    }
+
+    @Override
+    public boolean confirms() {
+      return Confirmation.ask("Recover?", "Add --yes or --dry-run.");
+    }
+
+    @Override
+    public void requestsRestored(RecoveryPlan plan) {
       output.printText(RecoveryText.requestsRestored(plan));
-      recovery.restoreMessages(table);
-      if (plan.searchesFurther()) {
-        output.printText(List.of("Restored %d messages.".formatted(plan.messages())));
-        searchFurther(recovery);
-        recovery.restoreMessages(table);
-      }
-      installation.acceptQueues(context.options().damagedAt());
-      plan = recovery.plan();
-      output.print(
-          new RecoveryReport(plan, missing, plan.gaps().isEmpty()), RecoveryText.result(plan));
-      return plan.gaps().isEmpty() ? 0 : 1;
-    } catch (RuntimeException e) {
+    }
+
+    @Override
+    public void searchedFurther(RecoveryPlan first, RecoveryPlan plan) {
+      output.printText(RecoveryText.furtherSearch(first, plan));
+    }
+
+    @Override
+    public void failed(boolean needsStoppedReplicas) {
       System.err.println(
-          recovery instanceof QueueRecovery
-              ? "The recovery is incomplete. Fix the error below, and run the command again."
-              : "The recovery is incomplete. Fix the error below, and run the command again while"
-                  + " all replicas are stopped.");
-      throw e;
-    }
-  }
-
-  private void searchFurther(Recovery recovery) {
-    RecoveryPlan first = recovery.plan();
-    if (!first.searchesFurther()) {
-      return;
-    }
-    output.printText(
-        List.of("Searching the whole table and delay topic. Leave this command running."));
-    recovery.searchFurther();
-    output.printText(RecoveryText.furtherSearch(first, recovery.plan()));
-  }
-
-  private static RecoveryTable open(DeploymentClient client, String name) {
-    return RecoveryTable.open(() -> client.table(name), client.maintenance(name));
-  }
-
-  private static RecoveryTable openCopy(DeploymentClient client, String name) {
-    try {
-      return open(client, name);
-    } catch (ConfigurationException | ServiceUnavailableException e) {
-      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      throw new ConfigurationException(
-          "The copy %s cannot be read. Check --restored-table, that the restore has finished, and your permissions on the copy. The cause: %s"
-              .formatted(PrintableText.quoted(name), cause.getMessage()),
-          e);
+          "The recovery is incomplete. Fix the error below, and run the command again"
+              + (needsStoppedReplicas ? " while all replicas are stopped." : "."));
     }
   }
 }

@@ -3,6 +3,19 @@ package io.delayline.ops.recovery;
 import io.delayline.config.Config;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.journal.SettingsRecorder;
+import io.delayline.ops.recovery.context.RecoveryContext;
+import io.delayline.ops.recovery.plan.RecoveryEstimate;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
+import io.delayline.ops.recovery.plan.RecoveryPlanner;
+import io.delayline.ops.recovery.restore.RequestReplay;
+import io.delayline.ops.recovery.restore.RowWriter;
+import io.delayline.ops.recovery.restore.SeriesRestorer;
+import io.delayline.ops.recovery.survey.MissingMessages;
+import io.delayline.ops.recovery.survey.PromotionStart;
+import io.delayline.ops.recovery.survey.PurgeRecovery;
+import io.delayline.ops.recovery.survey.SourceComparison;
+import io.delayline.ops.recovery.survey.TableInventory;
+import io.delayline.ops.source.table.Table;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
 import io.delayline.relay.checkpoint.ShardExpander;
 import io.delayline.runtime.ConfigurationException;
@@ -41,7 +54,7 @@ public final class FullComparison implements Recovery {
   }
 
   static FullComparison survey(
-      RecoveryContext context, Optional<RecoveryTable> table, PromotionStart start) {
+      RecoveryContext context, Optional<Table> table, PromotionStart start) {
     RecoveryEstimate.requireHeap(context, table);
     PurgeRecovery purges = PurgeRecovery.of(context, table);
     return new FullComparison(
@@ -74,7 +87,7 @@ public final class FullComparison implements Recovery {
    * @throws ConfigurationException if a replica runs, or has run since the plan was made
    */
   @Override
-  public void restoreRequests(RecoveryTable table) {
+  public void restoreRequests(Table table) {
     context.requireNoReplicas("it is a full comparison. They have started since the plan was made");
     requireUnchanged(table, start.stored());
     purges.store(table, context.startedAt());
@@ -89,12 +102,12 @@ public final class FullComparison implements Recovery {
         "it was still restoring cancels and series. They have started too early");
     requireUnchanged(table, checkpoint);
     requireChoice();
-    if (context.kafka().haveOffsetsExpired()) {
-      context.kafka().commitExpiredOffsets();
+    if (context.offsets().haveExpired()) {
+      context.offsets().commitExpired();
     }
   }
 
-  private void restoreCheckpoint(RecoveryTable table) {
+  private void restoreCheckpoint(Table table) {
     sources
         .copyTime()
         .filter(_ -> context.tableIsCopy())
@@ -111,8 +124,15 @@ public final class FullComparison implements Recovery {
             new ShardExpander(table.stores().checkpoints()).raise(copied.frontier().shards()));
   }
 
-  private void restoreCancels(RecoveryTable table) {
-    RequestReplay replay = sources.newReplay(table, purges.known(true));
+  private void restoreCancels(Table table) {
+    var replay =
+        new RequestReplay(
+            context,
+            table,
+            messages.inventory(),
+            sources.requests(),
+            sources.results(),
+            purges.known(true));
     replay.restoreLogs();
     // The copy's markers come first, because they hold the results that replicas have reported.
     String task = "Restoring requests and chunks";
@@ -127,7 +147,7 @@ public final class FullComparison implements Recovery {
   }
 
   /** Deletes the rows whose slices are lost, and stores the next occurrence of each series. */
-  private void restoreSeries(RecoveryTable table) {
+  private void restoreSeries(Table table) {
     TableInventory inventory = messages.inventory();
     var rows = new RowWriter(context, table, inventory);
     // If the delay topics are incomplete, these rows may be the only sign of a loss.
@@ -142,15 +162,14 @@ public final class FullComparison implements Recovery {
   }
 
   @Override
-  public void restoreMessages(RecoveryTable table) {
-    messages.restore(table);
+  public void restoreMessages(Table table) {
+    RowWriter.restore(context, table, messages);
     messages.inventory().backlog().raise(table.stores().backlog(), context.startedAt());
     updatePlan(); // The delay topics may have deleted records since they were first read.
   }
 
-  private void requireUnchanged(RecoveryTable table, Optional<CheckpointSnapshot> checkpoint) {
-    if (!PromotionStart.read(context, table).equals(checkpoint)
-        || context.kafka().haveOffsetsMoved()) {
+  private void requireUnchanged(Table table, Optional<CheckpointSnapshot> checkpoint) {
+    if (!PromotionStart.read(context, table).equals(checkpoint) || context.offsets().haveMoved()) {
       throw new ConfigurationException(
           "A replica has run during the recovery. Keep all replicas stopped.");
     }

@@ -1,5 +1,7 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.ops.recovery.context.RecoveryOptions;
+import io.delayline.ops.recovery.survey.LostQueue;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -8,7 +10,7 @@ import java.util.Optional;
  * a minute. A recovery that started earlier would miss those messages, and could lose the ones that
  * it has restored.
  */
-public final class PurgeWait {
+final class PurgeWait {
   private PurgeWait() {}
 
   /**
@@ -17,8 +19,7 @@ public final class PurgeWait {
    * @param endpoint the custom endpoint of SQS; one without TLS is an emulator, which purges at
    *     once
    */
-  public static Optional<Instant> end(
-      RecoveryOptions options, Optional<String> endpoint, Instant now) {
+  static Optional<Instant> end(RecoveryOptions options, Optional<String> endpoint, Instant now) {
     return Optional.of(options.damagedUntil().plus(LostQueue.PURGE_TIME))
         .filter(now::isBefore)
         .filter(_ -> endpoint.filter(url -> url.startsWith("http:")).isEmpty());

@@ -1,6 +1,23 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.recovery.context.RecoveryContext;
+import io.delayline.ops.recovery.plan.RecoveryEstimate;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
+import io.delayline.ops.recovery.plan.RecoveryPlanner;
+import io.delayline.ops.recovery.restore.LostOccurrences;
+import io.delayline.ops.recovery.restore.RowWriter;
+import io.delayline.ops.recovery.survey.BacklogCheck;
+import io.delayline.ops.recovery.survey.EndedSeries;
+import io.delayline.ops.recovery.survey.LostQueue;
+import io.delayline.ops.recovery.survey.MessageTally;
+import io.delayline.ops.recovery.survey.MissingMessages;
+import io.delayline.ops.recovery.survey.PastResults;
+import io.delayline.ops.recovery.survey.PromotionStart;
+import io.delayline.ops.recovery.survey.PurgeRecovery;
+import io.delayline.ops.recovery.survey.RecoverySurvey;
+import io.delayline.ops.recovery.survey.SearchScope;
+import io.delayline.ops.source.table.Table;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,7 +26,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.kafka.common.KafkaException;
 
 /**
  * Recovers a purged or deleted queue while the replicas run. The table is intact, so it still has
@@ -19,12 +35,12 @@ import org.apache.kafka.common.KafkaException;
  * held other messages, a second search compares the whole delay topic with the whole table. The
  * second search has no deadline, because it does not depend on promoted rows.
  */
-public final class QueueRecovery implements Recovery {
+final class QueueRecovery implements Recovery {
   /** The longest time from a replica's read of the journal until it has rolled a row back. */
   private static final Duration ROLLBACK_TIME = Duration.ofSeconds(8);
 
   private final RecoveryContext context;
-  private final RecoveryTable table;
+  private final Table table;
   private final LostQueue loss;
   private final PurgeRecovery purges;
   private final LostOccurrences occurrences;
@@ -38,7 +54,7 @@ public final class QueueRecovery implements Recovery {
 
   private QueueRecovery(
       RecoveryContext context,
-      RecoveryTable table,
+      Table table,
       LostQueue loss,
       PurgeRecovery purges,
       LostOccurrences occurrences) {
@@ -51,7 +67,7 @@ public final class QueueRecovery implements Recovery {
     this.backlog = new BacklogCheck(context);
   }
 
-  static QueueRecovery survey(RecoveryContext context, RecoveryTable table, PromotionStart start) {
+  static QueueRecovery survey(RecoveryContext context, Table table, PromotionStart start) {
     var loss = LostQueue.read(context, table.stores(), start);
     var scope = new SearchScope.Running(loss, loss.dueUntil(), Optional.of(loss.writtenFrom()));
     var results = PastResults.read(context, scope.writtenFrom());
@@ -111,7 +127,7 @@ public final class QueueRecovery implements Recovery {
     search.confirmLostContent();
     searches.add(search);
     topicSince =
-        context.kafka().completeSince().map(this::allowForIdlePartitions).or(search::completeSince);
+        context.oldestAfterDeletion().map(this::allowForIdlePartitions).or(search::completeSince);
   }
 
   /**
@@ -121,11 +137,11 @@ public final class QueueRecovery implements Recovery {
   private Instant allowForIdlePartitions(Instant oldest) {
     try {
       return context.config().topics().delayTopics().stream()
-          .flatMap(topic -> context.kafka().completeSince(topic).stream())
+          .flatMap(topic -> context.retention().completeSince(topic).stream())
           .max(Comparator.naturalOrder())
           .filter(oldest::isAfter)
           .orElse(oldest);
-    } catch (KafkaException | ConfigurationException | ServiceUnavailableException _) {
+    } catch (ConfigurationException | ServiceUnavailableException _) {
       return oldest;
     }
   }
@@ -173,14 +189,14 @@ public final class QueueRecovery implements Recovery {
   }
 
   @Override
-  public void restoreRequests(RecoveryTable own) {
+  public void restoreRequests(Table own) {
     occurrences.restore();
     loss.stopRollbacks();
     rollbacksEndAt = context.now().plus(ROLLBACK_TIME);
   }
 
   @Override
-  public void restoreMessages(RecoveryTable own) {
+  public void restoreMessages(Table own) {
     // Checks again, because the operator may have taken hours to confirm.
     Optional<String> obstacle = LostQueue.obstacle(context, loss.start());
     if (searches.size() == 1 && obstacle.isPresent()) {
@@ -189,7 +205,7 @@ public final class QueueRecovery implements Recovery {
               .formatted(obstacle.get()));
     }
     occurrences.restore(); // A further search can find more definitions.
-    searches.getLast().restore(own);
+    RowWriter.restore(context, own, searches.getLast());
     loss.noteRestoredSlices();
     if (searches.size() == 1) {
       endedSeriesGap =

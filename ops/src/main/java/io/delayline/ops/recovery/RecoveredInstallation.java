@@ -15,24 +15,24 @@ import org.apache.kafka.common.errors.InterruptException;
  * The damage that the replicas' own checks have found, and that a recovery ends. The table must
  * exist.
  */
-public record RecoveredInstallation(Config config) {
-  public boolean isTableRestored() {
+record RecoveredInstallation(Config config) {
+  boolean isTableRestored() {
     return ask(own -> replacements(own).isRestoredTable());
   }
 
-  public Set<String> topicsHeldSince(Instant time) {
+  Set<String> topicsHeldSince(Instant time) {
     return ask(own -> own.topicsHeldSince(time));
   }
 
   /** Lets the replicas start on the table, if the recovery has restored its cancels. */
-  public void acceptTableAfter(Recovery recovery) {
+  void acceptTableAfter(Recovery recovery) {
     if (recovery instanceof FullComparison) {
       var _ = ask(own -> replacements(own).acceptTable());
     }
   }
 
   /** Ends the problems of the queues whose loss a recovery from this time on has covered. */
-  public void acceptQueues(Instant damagedAt) {
+  void acceptQueues(Instant damagedAt) {
     var _ = ask(own -> replacements(own).acceptQueues(damagedAt));
   }
 

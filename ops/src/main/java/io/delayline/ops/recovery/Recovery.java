@@ -1,5 +1,10 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.ops.recovery.context.RecoveryContext;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
+import io.delayline.ops.recovery.survey.LostQueue;
+import io.delayline.ops.recovery.survey.PromotionStart;
+import io.delayline.ops.source.table.Table;
 import io.delayline.runtime.ConfigurationException;
 import java.util.Optional;
 
@@ -16,10 +21,10 @@ public sealed interface Recovery permits QueueRecovery, FullComparison {
    * @throws ConfigurationException if the settings are not the replicas', the heap is too small, or
    *     replicas run that must be stopped and this is no dry run
    */
-  static Recovery survey(RecoveryContext context, Optional<RecoveryTable> table, boolean isDryRun) {
+  static Recovery survey(RecoveryContext context, Optional<Table> table, boolean isDryRun) {
     // A replica commits as it leaves the group, so the offsets are read after the members.
-    boolean replicasRun = context.kafka().runningReplicas() > 0;
-    context.kafka().readOffsets();
+    boolean replicasRun = context.runningReplicas() > 0;
+    context.offsets().read();
     PromotionStart start = PromotionStart.of(context, table);
     Optional<String> obstacle = LostQueue.obstacle(context, start);
     if (replicasRun && obstacle.isEmpty()) {
@@ -42,10 +47,10 @@ public sealed interface Recovery permits QueueRecovery, FullComparison {
    *
    * @param table the installation's table, which must exist now
    */
-  void restoreRequests(RecoveryTable table);
+  void restoreRequests(Table table);
 
   /** Stores the missing messages that were found so far. The plan can gain gaps from this. */
-  void restoreMessages(RecoveryTable table);
+  void restoreMessages(Table table);
 
   /**
    * Completes a plan that {@linkplain RecoveryPlan#searchesFurther searches further}, which can

@@ -2,6 +2,7 @@ package io.delayline.ops.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.ops.recovery.context.RecoveryOptions;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

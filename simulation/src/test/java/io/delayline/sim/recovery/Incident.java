@@ -9,15 +9,26 @@ import io.delayline.feature.purge.PurgeStore;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.feature.tier.ObjectStore;
+import io.delayline.model.CallRefusedException;
 import io.delayline.model.ObjectRange;
+import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourcePartition;
+import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.ops.recovery.Recovery;
-import io.delayline.ops.recovery.RecoveryContext;
-import io.delayline.ops.recovery.RecoveryOptions;
-import io.delayline.ops.recovery.RecoveryPlan;
-import io.delayline.ops.recovery.RecoveryTable;
-import io.delayline.ops.recovery.ReplicaSettings;
+import io.delayline.ops.recovery.RecoveryTables;
+import io.delayline.ops.recovery.context.RecoveryContext;
+import io.delayline.ops.recovery.context.RecoveryOffsets;
+import io.delayline.ops.recovery.context.RecoveryOptions;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.InMemoryCluster;
+import io.delayline.ops.source.PartitionRange;
+import io.delayline.ops.source.table.BulkCaller;
+import io.delayline.ops.source.table.BulkRetrier;
+import io.delayline.ops.source.table.InMemoryTable;
+import io.delayline.ops.source.table.Table;
 import io.delayline.ops.source.table.TableMaintenance;
+import io.delayline.order.RecordPosition;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.park.ParkedStore;
 import io.delayline.relay.payload.ChunkStore;
@@ -27,6 +38,7 @@ import io.delayline.runtime.Host;
 import io.delayline.runtime.Sleeper;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
+import io.delayline.sim.harness.SimCluster;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.SimTimeScale;
 import io.delayline.sim.harness.fault.CallFaultSchedule;
@@ -45,6 +57,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +102,9 @@ final class Incident {
 
   private static final SourcePartition LAGGING = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
 
-  final SimRecoveryKafka kafka;
+  static final String EVENTS_TOPIC = "events";
+
+  final SimCluster kafka;
   final Set<Damage> damages;
   final double damagedAt;
 
@@ -140,6 +155,9 @@ final class Incident {
   /** Lets the oracle look at the table as the recovery will find it. */
   Runnable onFinalTable = () -> {};
 
+  /** The time before which the delay topic has deleted its records. */
+  Optional<Instant> retainedFrom = Optional.empty();
+
   private final Scenario scenario;
   private final SimEnvironment env;
   private final SimTimeScale scale;
@@ -153,7 +171,7 @@ final class Incident {
     this.env = scenario.env();
     this.scale = setup.scale();
     this.shell = setup.variables();
-    this.kafka = new SimRecoveryKafka(env);
+    this.kafka = env.cluster();
     this.damages = damages;
     this.damagedAt = damagedAt;
     this.punctualAt = damagedAt;
@@ -291,13 +309,81 @@ final class Incident {
     }
     if (damages.contains(Damage.OFFSETS_EXPIRED)) {
       // A fault can prolong the lag until the replicas stop. The manual then asks for its start.
-      if (kafka.lagsBehind(LAGGING, SimEnvironment.instant(punctualAt - RecoveryWorkload.MARGIN))) {
+      if (lagsBehind(SimEnvironment.instant(punctualAt - RecoveryWorkload.MARGIN))) {
         punctualAt = Math.min(punctualAt, lagBeginsAt);
       }
-      kafka.expireOffsets(SimEnvironment.instant(punctualAt));
+      kafka.expireOffsets();
     }
     beforeRecovery.run();
     onFinalTable.run();
+  }
+
+  /** Whether the lagging partition's committed offset has not passed a record from before then. */
+  private boolean lagsBehind(Instant time) {
+    return env.topics().read(LAGGING, env.topics().committed(LAGGING), Integer.MAX_VALUE).stream()
+        .anyMatch(record -> record.timestamp().isBefore(time));
+  }
+
+  /** Whether the topic may be read, is not compacted, and has deleted no record. */
+  boolean showsAllRecordsOf(String topic) {
+    InMemoryCluster cluster = kafka.kafka();
+    try {
+      return !"compact".equals(cluster.configs(topic).get("cleanup.policy"))
+          && cluster.ranges(List.of(topic)).stream().allMatch(range -> range.begin() == 0);
+    } catch (CallRefusedException _) {
+      return false;
+    }
+  }
+
+  /** Deletes the delay topic's records that were written earlier, as retention does. */
+  void retainFrom(Instant time) {
+    retainedFrom = Optional.of(time);
+    kafka.retainFrom(SimEnvironment.DELAY_TOPIC, time);
+  }
+
+  /**
+   * Shows the delay topic's deletions as a busy topic would, although a scenario has few records or
+   * none: each partition has lost a record, and its oldest is from the time of the cut.
+   */
+  private Cluster busyCluster() {
+    InMemoryCluster cluster = kafka.kafka();
+    return proxy(
+        Cluster.class,
+        (method, arguments) -> {
+          Object answer = invoke(method, cluster, arguments);
+          if (retainedFrom.isEmpty()) {
+            return answer;
+          }
+          return switch (method.getName()) {
+            case "ranges" ->
+                ((List<?>) answer)
+                    .stream().map(each -> withDeletion((PartitionRange) each)).toList();
+            case "firstSince" -> {
+              Map<Object, Object> oldest = new HashMap<>((Map<?, ?>) answer);
+              for (SourcePartition each : env.topics().partitions()) {
+                var origin = new RecordOrigin(each.topic(), each.partition(), 1);
+                oldest.put(each, new RecordPosition(retainedFrom.get(), origin));
+              }
+              yield oldest;
+            }
+            default -> answer;
+          };
+        });
+  }
+
+  private static PartitionRange withDeletion(PartitionRange range) {
+    return range.partition().topic().equals(SimEnvironment.DELAY_TOPIC)
+        ? new PartitionRange(
+            range.partition(), Math.max(1, range.begin()), range.stableEnd(), range.end())
+        : range;
+  }
+
+  private static Object invoke(Method method, Object target, Object[] arguments) throws Throwable {
+    try {
+      return method.invoke(target, arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    }
   }
 
   private void damage(Damage damage) {
@@ -340,15 +426,13 @@ final class Incident {
 
   Recovery plan() {
 
-    Optional<RecoveryTable> own = Optional.of(table()).filter(_ -> tableExists);
-    Optional<RecoveryTable> other =
+    Optional<Table> own = Optional.of(table()).filter(_ -> tableExists);
+    Optional<Table> other =
         Optional.of(observed("copy", restored.open())).filter(_ -> copy == Copy.UNDER_ANOTHER_NAME);
     Instant damage = SimEnvironment.instant(punctualAt);
     var settings =
-        new ReplicaSettings(
-            own.filter(_ -> copy != Copy.IN_PLACE).map(each -> each.stores().journal()),
-            (copy == Copy.IN_PLACE ? own : other).map(each -> each.stores().journal()),
-            damage,
+        SettingsTimeline.forRecovery(
+            new RecoveryTables(own, other, copy == Copy.IN_PLACE).readSettings(damage),
             scale.config(shell).recordedValues(),
             values ->
                 scale.config(
@@ -368,7 +452,9 @@ final class Incident {
             env.scheduler().instant(),
             other,
             copy == Copy.IN_PLACE,
-            kafka,
+            busyCluster(),
+            new RecoveryOffsets(
+                kafka.kafka(), List.of(SimEnvironment.DELAY_TOPIC), damage, Set.of()),
             new ObjectStore() {
               @Override
               public void put(String bucket, String key, byte[] bytes, CallPurpose purpose) {
@@ -401,25 +487,27 @@ final class Incident {
         });
   }
 
-  RecoveryTable table() {
+  Table table() {
     return observed("table", table.open());
   }
 
-  private RecoveryTable observed(String name, RecoveryTable real) {
+  private Table observed(String name, Table real) {
     DynamoStores stores = real.stores();
-    return RecoveryTable.retrying(
+    return new InMemoryTable(
         new DynamoStores(
-            stores.name(),
-            observed(name + " rows", ParkedStore.class, stores.parkedStore()),
-            observed(name + " chunks", ChunkStore.class, stores.chunkStore()),
-            observed(name + " markers", MarkerStore.class, stores.markerStore()),
-            observed(name + " index", SeriesStore.class, stores.idIndex()),
-            observed(name + " checkpoint", CheckpointStore.class, stores.checkpoints()),
-            observed(name + " backlog", BacklogStore.class, stores.backlog()),
-            observed(name + " purges", PurgeStore.class, stores.purges()),
-            observed(name + " journal", JournalStore.class, stores.journal()),
-            List.of()),
-        observed(name, TableMaintenance.class, real.maintenance()));
+                stores.name(),
+                observed(name + " rows", ParkedStore.class, stores.parkedStore()),
+                observed(name + " chunks", ChunkStore.class, stores.chunkStore()),
+                observed(name + " markers", MarkerStore.class, stores.markerStore()),
+                observed(name + " index", SeriesStore.class, stores.idIndex()),
+                observed(name + " checkpoint", CheckpointStore.class, stores.checkpoints()),
+                observed(name + " backlog", BacklogStore.class, stores.backlog()),
+                observed(name + " purges", PurgeStore.class, stores.purges()),
+                observed(name + " journal", JournalStore.class, stores.journal()),
+                List.of())
+            .through(() -> new BulkCaller(BulkRetrier.SHARED)),
+        observed(name, TableMaintenance.class, real.maintenance()),
+        real.objects());
   }
 
   private <T> T observed(String name, Class<T> port, T store) {
@@ -427,11 +515,7 @@ final class Incident {
         port,
         (method, arguments) -> {
           onCall.accept(name + " " + method.getName());
-          try {
-            return method.invoke(store, arguments);
-          } catch (InvocationTargetException e) {
-            throw e.getCause();
-          }
+          return invoke(method, store, arguments);
         });
   }
 
@@ -531,6 +615,6 @@ final class Incident {
             recoveredAt,
             interruptions,
             restartedAt,
-            kafka.showsAllRecordsOf("t0") ? "" : ", with an unreadable or compacted target");
+            showsAllRecordsOf("t0") ? "" : ", with an unreadable or compacted target");
   }
 }

@@ -3,7 +3,7 @@ package io.delayline.sim.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.ItemKind;
-import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
 import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
@@ -22,7 +22,7 @@ abstract class IncidentTestBase {
           .replicas(1)
           .with("CANCEL", "on")
           .with("ID_INDEX", "on")
-          .with("EVENTS_TOPIC", SimRecoveryKafka.EVENTS_TOPIC);
+          .with("EVENTS_TOPIC", Incident.EVENTS_TOPIC);
 
   /** The replicas create the checkpoint, so the journal has their settings from the beginning. */
   static final ScenarioConfig NEW_TABLE = SETUP.shards(0);
@@ -56,7 +56,7 @@ abstract class IncidentTestBase {
   }
 
   void retainFrom(double seconds) {
-    incident.beforeRecovery = () -> incident.kafka.retainFrom(SimEnvironment.instant(seconds));
+    incident.beforeRecovery = () -> incident.retainFrom(SimEnvironment.instant(seconds));
   }
 
   /** Leaves the table as an earlier release would have. */

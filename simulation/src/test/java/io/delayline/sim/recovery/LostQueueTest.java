@@ -7,7 +7,7 @@ import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.model.SourceLog;
 import io.delayline.model.SourcePartition;
 import io.delayline.ops.recovery.Recovery;
-import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.fault.CallFaultSchedule;
@@ -93,7 +93,8 @@ class LostQueueTest extends IncidentTestBase {
       produceEarly(elsewhere, 10_000, 500_000);
 
       assertThat(incident.run().messages()).isEqualTo(21);
-      work.add(List.of(calls.size(), incident.kafka.recordsRead()));
+      work.add(
+          List.of(calls.size(), incident.kafka.kafka().recordsRead(SimEnvironment.DELAY_TOPIC)));
     }
 
     assertThat(work.getLast()).isEqualTo(work.getFirst());
@@ -190,6 +191,7 @@ class LostQueueTest extends IncidentTestBase {
   @Test
   void needsStoppedReplicasOnceThePromotedRowsMayBeDeleted() {
     prepare(NEW_TABLE, DAMAGE + 3 * 3_600);
+    workload.message(10, 10); // A group without any commit counts as expired.
     incident.runUntilRecovery();
     Recovery planned = incident.plan();
     s.run(DAMAGE + 3.5 * 3_600);
@@ -210,6 +212,7 @@ class LostQueueTest extends IncidentTestBase {
   void needsStoppedReplicasIfAnEarlierReleaseMayHavePromotedTheRows() {
     prepare(SETUP, 1_000, Damage.QUEUES_PURGED);
     incident.whileRunning(1_010);
+    workload.message(10, 10); // A group without any commit counts as expired.
 
     assertThatThrownBy(incident::run).hasMessageContaining("have kept their promoted rows");
   }

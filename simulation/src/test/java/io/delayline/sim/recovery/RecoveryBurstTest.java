@@ -7,7 +7,7 @@ import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.model.Bundle;
 import io.delayline.model.RowPartitionKey;
-import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
 import io.delayline.relay.park.ParkedStore.StoredRow;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;

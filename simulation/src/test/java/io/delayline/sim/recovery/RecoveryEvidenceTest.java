@@ -7,7 +7,7 @@ import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.model.SourcePartition;
 import io.delayline.ops.recovery.Recovery;
-import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;

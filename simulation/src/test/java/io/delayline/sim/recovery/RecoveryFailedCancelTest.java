@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.MessageId;
-import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
@@ -26,7 +26,7 @@ class RecoveryFailedCancelTest extends IncidentTestBase {
     prepare(NEW_TABLE.with("CANCEL_MAX_WAIT", "0s"), 600, damage);
     incident.stallIntake(50, 200);
     if (!readsEvents) {
-      incident.kafka.deny(SimRecoveryKafka.EVENTS_TOPIC);
+      incident.kafka.deny(Incident.EVENTS_TOPIC);
     }
   }
 
@@ -78,7 +78,7 @@ class RecoveryFailedCancelTest extends IncidentTestBase {
   @Test
   void aMessageThatWasSentAgainDoesNotVoidTheCancelOfTheFirst() {
     prepare(NEW_TABLE, 200, Damage.TABLE_DELETED);
-    incident.kafka.deny(SimRecoveryKafka.EVENTS_TOPIC);
+    incident.kafka.deny(Incident.EVENTS_TOPIC);
     TrackedRecord first = workload.message(10, 140);
     workload.cancelByDue(first, 20);
     TrackedRecord again = new IdIndexWorkload(s.env()).message(first.id, Placement.on(0, 30), 120);
@@ -114,7 +114,7 @@ class RecoveryFailedCancelTest extends IncidentTestBase {
   @Test
   void withoutTheEventsADeliveryFromADamagedTableCountsAsAFailedCancel() {
     prepare(NEW_TABLE, 100, Damage.TABLE_EMPTIED);
-    incident.kafka.deny(SimRecoveryKafka.EVENTS_TOPIC);
+    incident.kafka.deny(Incident.EVENTS_TOPIC);
     incident.killsReplicas = true;
     s.failCalls(130, 170, RemoteOperation.DELETE, CallFault.THROTTLE, 1);
     TrackedRecord message = workload.message(10, 130);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.model.SourceLog;
-import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
@@ -100,7 +100,7 @@ class RecoveryGapTest extends IncidentTestBase {
     incident.beforeRecovery =
         () -> {
           s.env().bucket().objects().clear();
-          incident.kafka.retainFrom(SimEnvironment.instant(20));
+          incident.retainFrom(SimEnvironment.instant(20));
         };
 
     assertThat(finalGaps()).anyMatch(gap -> gap.contains("slices are missing"));
@@ -116,7 +116,7 @@ class RecoveryGapTest extends IncidentTestBase {
     }
     workload.messageWithoutId(10, 500);
     TrackedRecord retained = workload.messageWithoutId(70, 440);
-    incident.beforeMessages = () -> incident.kafka.retainFrom(SimEnvironment.instant(60));
+    incident.beforeMessages = () -> incident.retainFrom(SimEnvironment.instant(60));
 
     assertThat(finalGaps()).anyMatch(gap -> gap.startsWith("1 messages were deleted"));
     s.run(520);
@@ -131,7 +131,7 @@ class RecoveryGapTest extends IncidentTestBase {
     deleteAll(ItemKind.MARKERS);
     var recovery = incident.plan();
     assertThat(recovery.plan().gaps()).isEmpty();
-    incident.kafka.retainFrom(SimEnvironment.instant(60));
+    incident.retainFrom(SimEnvironment.instant(60));
 
     recovery.restoreRequests(incident.table());
     recovery.restoreMessages(incident.table());
@@ -163,7 +163,7 @@ class RecoveryGapTest extends IncidentTestBase {
     incident.beforeMessages =
         () -> {
           s.run(1_100);
-          incident.kafka.retainFrom(SimEnvironment.instant(60));
+          incident.retainFrom(SimEnvironment.instant(60));
           deleteAll(ItemKind.CHUNKS);
         };
 
@@ -182,7 +182,7 @@ class RecoveryGapTest extends IncidentTestBase {
     }
     workload.messageWithoutId(10, 1_000);
     workload.messageWithoutId(130, damage == Damage.QUEUES_PURGED ? 800 : 2_000);
-    s.at(150, incident.kafka::recreateDelayTopic);
+    s.at(150, () -> incident.kafka.erase(SimEnvironment.DELAY_TOPIC));
     workload.messageWithoutId(170, 2_000);
 
     assertThat(finalGaps())
@@ -207,7 +207,7 @@ class RecoveryGapTest extends IncidentTestBase {
     workload.messageWithoutId(130, 800);
     if (isRecreated) {
       var log = new SourceLog(SimEnvironment.DELAY_TOPIC, "new", false);
-      s.at(150, incident.kafka::recreateDelayTopic);
+      s.at(150, () -> incident.kafka.erase(SimEnvironment.DELAY_TOPIC));
       s.at(150, () -> s.env().topics().reportLog(log));
     }
     s.at(151, () -> s.env().fleet().stop("a", 1));

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.model.SourcePartition;
 import io.delayline.ops.cli.text.RecoveryText;
-import io.delayline.ops.recovery.RecoveryOptions.Unverified;
-import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.recovery.context.RecoveryOptions.Unverified;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.SimTimeScale;
@@ -243,7 +243,7 @@ class RecoveryHistoryTest extends IncidentTestBase {
     prepare(NEW_TABLE.with("TARGETS_ALLOWED", "t0"), 5, Damage.OFFSETS_EXPIRED);
     TrackedRecord invalid = workload.forbiddenMessage(10, 5);
     IntStream.range(0, 20).forEach(i -> workload.messageWithoutId(20 + i, 5));
-    incident.beforeRecovery = () -> incident.kafka.forget("delay.dlt");
+    incident.beforeRecovery = () -> incident.kafka.erase("delay.dlt");
 
     recoverAndCheck(500);
 

@@ -138,7 +138,7 @@ class RecoveryPackedCancelTest extends IncidentTestBase {
   void keepsACancelTooLateWhoseMarkerSaysSo(Damage damage) {
     prepare(PACKED, 100, damage);
     incident.withCopy(damage == Damage.TABLE_DELETED ? Copy.UNDER_ANOTHER_NAME : Copy.NONE, 50);
-    incident.kafka.deny(SimRecoveryKafka.EVENTS_TOPIC);
+    incident.kafka.deny(Incident.EVENTS_TOPIC);
     TrackedRecord message = cancelMessages(1).getFirst();
     TestTable table = s.env().table();
     s.at(

@@ -11,7 +11,7 @@ import io.delayline.feature.purge.PurgeRule;
 import io.delayline.model.Header;
 import io.delayline.model.SourcePartition;
 import io.delayline.ops.recovery.Recovery;
-import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
 import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.runtime.MeterNames;
@@ -485,7 +485,7 @@ class RecoveryScenarioTest extends IncidentTestBase {
     workload.cancelById(cancelled, 20);
     incident.beforeRecovery =
         () -> {
-          incident.kafka.retainFrom(SimEnvironment.instant(90));
+          incident.retainFrom(SimEnvironment.instant(90));
           deleteAll(ItemKind.MARKERS);
         };
 

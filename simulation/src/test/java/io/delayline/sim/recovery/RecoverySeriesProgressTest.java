@@ -6,7 +6,7 @@ import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RejectReason;
-import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.workload.IdIndexWorkload;
 import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;

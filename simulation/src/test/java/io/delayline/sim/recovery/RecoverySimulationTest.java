@@ -3,8 +3,8 @@ package io.delayline.sim.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.Route;
-import io.delayline.ops.recovery.RecoveryOptions;
-import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.recovery.context.RecoveryOptions;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
 import io.delayline.sim.combined.CombinedSettings;
 import io.delayline.sim.combined.RandomFaultInjector;
 import io.delayline.sim.harness.MutedLogs;
@@ -136,7 +136,7 @@ class RecoverySimulationTest {
     ScenarioConfig setup =
         ScenarioConfig.DEFAULT
             .replicas(1 + random.nextInt(2))
-            .with("EVENTS_TOPIC", SimRecoveryKafka.EVENTS_TOPIC);
+            .with("EVENTS_TOPIC", Incident.EVENTS_TOPIC);
     setup = tier ? withTier(setup) : setup;
     boolean packs = cancels && seed % 3 != 2;
     setup = cancels ? setup.with("CANCEL", packs ? "packed" : "on") : setup;
@@ -196,8 +196,7 @@ class RecoverySimulationTest {
    * the delay topic has that message, the command cannot tell this from a loss, and must say so.
    */
   private static Stream<String> unexplainedGaps(Incident incident, RecoveryWorkload workload) {
-    boolean lacksEvidence =
-        !incident.kafka.showsAllRecordsOf("t0") && incident.kafka.completeSince().isPresent();
+    boolean lacksEvidence = !incident.showsAllRecordsOf("t0") && incident.retainedFrom.isPresent();
     return incident.plans.getLast().gaps().stream()
         .filter(gap -> !workload.namesPurgedMessage(gap) && !workload.namesLaggingMessage(gap))
         .filter(gap -> !(lacksEvidence && gap.contains("deleted from their sources")))
@@ -207,7 +206,7 @@ class RecoverySimulationTest {
 
   private static void denyTopics(Incident incident, boolean events, boolean target) {
     if (events) {
-      incident.kafka.deny(SimRecoveryKafka.EVENTS_TOPIC);
+      incident.kafka.deny(Incident.EVENTS_TOPIC);
     }
     if (target) {
       incident.kafka.deny("t0");
@@ -358,7 +357,7 @@ class RecoverySimulationTest {
           () -> {
             // With expired offsets, the operator can have chosen the start of the lag instead.
             if (incident.copiedAt <= incident.punctualAt - 1_800) {
-              incident.kafka.retainFrom(SimEnvironment.instant(from - 60));
+              incident.retainFrom(SimEnvironment.instant(from - 60));
             }
           };
     }

@@ -10,7 +10,7 @@ import io.delayline.model.Header;
 import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
 import io.delayline.model.SourcePartition;
-import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.oracle.DeliveryDeadlines;
@@ -466,7 +466,7 @@ final class RecoveryWorkload {
   private boolean needsAnEarlierRecovery(TrackedRecord record) {
     return wasMadeOverdueByTheLag(record)
         && incident.queuedAtDamage.contains(record.number)
-        && (!incident.kafka.showsAllRecordsOf(record.target)
+        && (!incident.showsAllRecordsOf(record.target)
             || incident.advisedTime().filter(time -> !time.isAfter(record.due)).isPresent());
   }
 
@@ -486,7 +486,7 @@ final class RecoveryWorkload {
     if (wasDecidedWithoutTheWatermark(record)) {
       return false;
     }
-    return incident.kafka.showsAllRecordsOf(record.target)
+    return incident.showsAllRecordsOf(record.target)
         || incident.plans.stream().allMatch(RecoveryPlan::queueOnly)
         || resultsOf(record).stream()
             .anyMatch(result ->
@@ -567,7 +567,7 @@ final class RecoveryWorkload {
     boolean mayReread =
         incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED)
             && hasWrongClocks
-            && !incident.kafka.showsAllRecordsOf("t0");
+            && !incident.showsAllRecordsOf("t0");
     if (!mayReread && later > incident.recoveredAt && first < incident.punctualAt - MARGIN) {
       return Optional.of("repeated long after its delivery");
     }
@@ -732,7 +732,7 @@ final class RecoveryWorkload {
   }
 
   private boolean wasShownAsDelivered(SeriesWorkload.Request definition, Instant due) {
-    return incident.kafka.showsAllRecordsOf("t0")
+    return incident.showsAllRecordsOf("t0")
         && definition.outputs.stream()
             .anyMatch(
                 output -> output.due().equals(due) && seconds(output.at()) < incident.recoveredAt);

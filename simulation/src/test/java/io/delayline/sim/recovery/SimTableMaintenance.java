@@ -4,9 +4,11 @@ import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.adapter.aws.dynamodb.RawTable;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.adapter.aws.dynamodb.TestTable;
-import io.delayline.ops.recovery.RecoveryTable;
+import io.delayline.feature.tier.ObjectStore;
 import io.delayline.ops.source.table.BulkRetrier;
 import io.delayline.ops.source.table.DynamoTableMaintenance;
+import io.delayline.ops.source.table.InMemoryTable;
+import io.delayline.ops.source.table.Table;
 import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.ManualClock;
@@ -27,8 +29,8 @@ import java.util.stream.IntStream;
 /** Opens a table for a recovery, and copies and damages it. */
 public record SimTableMaintenance(TestTable table, Random random) implements TableMaintenance {
 
-  RecoveryTable open() {
-    return new RecoveryTable(table.stores(), this);
+  Table open() {
+    return new InMemoryTable(table.stores(), this, ObjectStore.NONE);
   }
 
   private TableMaintenance real() {

@@ -1,6 +1,6 @@
 package io.delayline.ops.cli.text;
 
-import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

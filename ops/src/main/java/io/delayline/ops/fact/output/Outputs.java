@@ -26,6 +26,16 @@ public record Outputs(Cluster cluster, InstantSource wall) {
         () -> new Coverage.Scanned(cluster.scan(scan, record -> visitor.test(new Output(record)))));
   }
 
+  /** Like {@link #readAll}, for a caller that asks for the retention even if the reading fails. */
+  public Coverage scan(String topic, Optional<Instant> since, Consumer<Output> visitor) {
+    Scan scan = Scan.of(topic).since(since);
+    return attempt(
+        topic,
+        () ->
+            new Coverage.Scanned(
+                cluster.forEach(scan, record -> visitor.accept(new Output(record)))));
+  }
+
   /**
    * Visits all outputs of a topic, and then checks how far back it has retained them.
    *

@@ -34,11 +34,15 @@ public record CommandSettings(Map<String, String> values, Config config) {
 
   /** Takes every setting that replicas record from the entry. Throws as {@link #of} does. */
   public CommandSettings withRecorded(JournalEntry.Settings entry) {
+    return of(replace(values, entry));
+  }
+
+  static Map<String, String> replace(Map<String, String> values, JournalEntry.Settings entry) {
     Map<String, String> merged = new HashMap<>(values);
     merged.keySet().removeIf(RecordedSettings::includes);
     // Only known settings are copied, so that an entry cannot change how this command connects.
     merged.putAll(RecordedSettings.ofEntry(entry.values()));
-    return of(merged);
+    return merged;
   }
 
   /** Throws {@link ConfigurationException} if no bootstrap servers are configured. */

@@ -17,13 +17,18 @@ import io.delayline.relay.headers.MessageDecoder;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -38,27 +43,43 @@ public final class SettingsTimeline {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-  private record Period(Config config, RequestDecoder decoder) {}
+  private record Rules(Config config, RequestDecoder decoder) {
+    static Rules of(Config config) {
+      return new Rules(config, config.recordDecoder());
+    }
+  }
 
-  private final Config own;
+  /** The rules are empty if only a later release can read the settings. */
+  private record Period(SettingsJournal.Period times, Supplier<Optional<Rules>> rules) {}
+
+  private final CommandSettings own;
+  private final SettingsJournal journal;
+  private final List<Period> periods = new ArrayList<>();
 
   /** By the time at which a replica first had them. */
-  private final NavigableMap<Instant, Supplier<Optional<Period>>> periods;
+  private final NavigableMap<Instant, Period> byStart = new TreeMap<>();
 
   private final Config config;
+  private final RequestDecoder ownDecoder;
   private final RequestDecoder latestDecoder;
   private final Optional<String> whyUnknown;
   private final Optional<RuntimeException> failure;
 
   private SettingsTimeline(
-      Config own,
-      NavigableMap<Instant, Supplier<Optional<Period>>> periods,
+      CommandSettings own,
+      SettingsJournal journal,
+      Function<JournalEntry.Settings, Optional<Rules>> rules,
       Config config,
       Optional<String> whyUnknown,
       Optional<RuntimeException> failure) {
     this.own = own;
-    this.periods = periods;
+    this.journal = journal;
+    for (SettingsJournal.Period times : journal.periods()) {
+      periods.add(new Period(times, new Lazy<>(() -> rules.apply(times.entry()))));
+      byStart.put(times.entry().at(), periods.getLast());
+    }
     this.config = config;
+    this.ownDecoder = own.config().recordDecoder();
     this.latestDecoder = config.recordDecoder().withLongestHorizon();
     this.whyUnknown = whyUnknown;
     this.failure = failure;
@@ -75,46 +96,91 @@ public final class SettingsTimeline {
     if (!table.isConfigured()) {
       return unknown(own, "No AWS region is set. Set AWS_REGION and DELAYLINE_TABLE.");
     }
-    List<JournalEntry.Settings> entries;
+    SettingsJournal journal;
     try {
-      entries = table.stores().journal().read(JournalEntry.Settings.class, Instant.EPOCH);
+      journal = SettingsJournal.read(table.stores().journal());
     } catch (ConfigurationException | ServiceUnavailableException e) {
-      Optional<String> cause = Optional.of(String.valueOf(e.getMessage()));
-      return new SettingsTimeline(
-          own.config(), new TreeMap<>(), own.config(), cause, Optional.of(e));
+      return unknown(own, String.valueOf(e.getMessage()), Optional.of(e));
     }
-    return of(entries, own, delayTopics);
+    return of(journal, own, delayTopics);
   }
 
   /** Like {@link #read}, for the journal's entries, oldest first. */
   public static SettingsTimeline of(
       List<JournalEntry.Settings> entries, CommandSettings own, Set<String> delayTopics) {
+    return of(SettingsJournal.of(entries), own, delayTopics);
+  }
+
+  private static SettingsTimeline of(
+      SettingsJournal journal, CommandSettings own, Set<String> delayTopics) {
     String table = own.config().parking().table();
-    if (entries.isEmpty()) {
+    if (journal.periods().isEmpty()) {
       return unknown(own, "No replica has recorded its settings in table %s.".formatted(table));
     }
     Config replicas;
     try {
-      replicas = configOf(entries.getLast(), own);
+      replicas = configOf(journal.periods().getLast().entry(), own);
     } catch (ConfigurationException e) {
       return unknown(own, String.valueOf(e.getMessage()));
     }
-    NavigableMap<Instant, Supplier<Optional<Period>>> periods = new TreeMap<>();
-    entries.forEach(entry -> periods.put(entry.at(), new Lazy<>(() -> periodOf(entry, own))));
+    Function<JournalEntry.Settings, Optional<Rules>> rules = entry -> rulesOf(entry, own);
     if (Collections.disjoint(replicas.topics().delayTopics(), delayTopics)) {
       String cause =
           "The replicas of table %s read %s, and not %s. Check DELAYLINE_TABLE and DELAYLINE_TOPIC."
               .formatted(table, replicas.topics().delayTopics(), delayTopics);
       return new SettingsTimeline(
-          own.config(), periods, own.config(), Optional.of(cause), Optional.empty());
+          own, journal, rules, own.config(), Optional.of(cause), Optional.empty());
     }
     Config merged = withTopics(replicas, own.config().topics());
-    return new SettingsTimeline(own.config(), periods, merged, Optional.empty(), Optional.empty());
+    return new SettingsTimeline(own, journal, rules, merged, Optional.empty(), Optional.empty());
   }
 
   private static SettingsTimeline unknown(CommandSettings own, String cause) {
+    return unknown(own, cause, Optional.empty());
+  }
+
+  private static SettingsTimeline unknown(
+      CommandSettings own, String cause, Optional<RuntimeException> failure) {
     return new SettingsTimeline(
-        own.config(), new TreeMap<>(), own.config(), Optional.of(cause), Optional.empty());
+        own,
+        SettingsJournal.EMPTY,
+        _ -> Optional.empty(),
+        own.config(),
+        Optional.of(cause),
+        failure);
+  }
+
+  /**
+   * Returns the timeline for a recovery, whose own settings are the shell's, and the replicas'
+   * latest where the shell has none.
+   *
+   * @param reader validates settings by variable name, and throws for any that it cannot read
+   */
+  public static SettingsTimeline forRecovery(
+      SettingsJournal journal,
+      Map<String, String> shell,
+      Function<Map<String, String>, Config> reader) {
+    Map<JournalEntry.Settings, Rules> recorded = new HashMap<>();
+    Map<String, String> values = new HashMap<>();
+    for (SettingsJournal.Period period : journal.periods()) {
+      values = CommandSettings.replace(shell, period.entry());
+      recorded.put(period.entry(), Rules.of(reader.apply(values)));
+    }
+    values.putAll(shell);
+    // As for a replica, no setting makes a recovery ignore the cancels that the table has had.
+    Predicate<Config> honoursCancels = each -> each.cancellation().mode().honoursMarkers();
+    if (!honoursCancels.test(reader.apply(values))
+        && recorded.values().stream().map(Rules::config).anyMatch(honoursCancels)) {
+      values.put("DELAYLINE_CANCEL", "obey");
+    }
+    var own = new CommandSettings(Map.copyOf(values), reader.apply(values));
+    return new SettingsTimeline(
+        own,
+        journal,
+        entry -> Optional.ofNullable(recorded.get(entry)),
+        own.config(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**
@@ -143,11 +209,9 @@ public final class SettingsTimeline {
         : config;
   }
 
-  /** Empty for settings that only a later release can read. */
-  private static Optional<Period> periodOf(JournalEntry.Settings entry, CommandSettings own) {
+  private static Optional<Rules> rulesOf(JournalEntry.Settings entry, CommandSettings own) {
     try {
-      Config config = configOf(entry, own);
-      return Optional.of(new Period(config, config.recordDecoder()));
+      return Optional.of(Rules.of(configOf(entry, own)));
     } catch (ConfigurationException _) {
       return Optional.empty();
     }
@@ -202,19 +266,35 @@ public final class SettingsTimeline {
 
   /** The replicas' latest settings with their own topics, or the command's if there are none. */
   public Config latest() {
-    return periodAt(Instant.MAX).map(Period::config).orElse(own);
+    return rulesAt(Instant.MAX).map(Rules::config).orElse(own.config());
   }
 
   /** The command's own settings, and then all that the replicas have had, oldest first. */
   public Stream<Config> all() {
-    return Stream.concat(
-        Stream.of(own),
-        periods.values().stream().flatMap(each -> each.get().stream()).map(Period::config));
+    return Stream.concat(Stream.of(own.config()), rules(_ -> true).map(Rules::config));
+  }
+
+  /** The recorded settings that were in effect at or after this time. */
+  public Stream<Config> since(Instant time) {
+    return rules(period -> period.to().isAfter(time)).map(Rules::config);
+  }
+
+  /** Whether the journal has the settings of every replica that ran at this time. */
+  public boolean areKnownAt(Instant time) {
+    return !time.isBefore(journal.knownFrom()) && time.isBefore(journal.knownUntil());
+  }
+
+  public CommandSettings own() {
+    return own;
+  }
+
+  public RequestDecoder ownDecoder() {
+    return ownDecoder;
   }
 
   /** The dead-letter topics of the command's settings, and of the replicas' retry policies. */
   public Set<String> deadLetterTopics() {
-    Set<String> topics = new TreeSet<>(own.deadLetterTopics());
+    Set<String> topics = new TreeSet<>(own.config().deadLetterTopics());
     topics.addAll(config.deadLetterTopics());
     return topics;
   }
@@ -236,8 +316,8 @@ public final class SettingsTimeline {
 
   /** Decodes a record of a delay topic by the settings of its time. */
   public DecodedRecord decode(SourceRecord record) {
-    return periodAt(record.timestamp())
-        .map(Period::decoder)
+    return rulesAt(record.timestamp())
+        .map(Rules::decoder)
         .orElse(latestDecoder)
         .decode(record, record.timestamp());
   }
@@ -253,9 +333,32 @@ public final class SettingsTimeline {
         : decoded;
   }
 
-  private Optional<Period> periodAt(Instant time) {
-    return Optional.ofNullable(periods.floorEntry(time))
-        .or(() -> Optional.ofNullable(periods.firstEntry()))
-        .flatMap(entry -> entry.getValue().get());
+  /** Returns all decoders that may have read a record with this timestamp, oldest first. */
+  public Stream<RequestDecoder> decodersOf(Instant written) {
+    return decoders(written, period -> !written.isBefore(period.from()));
+  }
+
+  /** Like {@link #decodersOf}, for a record that may have been read at any time until now. */
+  public Stream<RequestDecoder> decodersSince(Instant written) {
+    return decoders(written, _ -> true);
+  }
+
+  private Stream<RequestDecoder> decoders(
+      Instant written, Predicate<SettingsJournal.Period> mayHaveRead) {
+    return Stream.concat(
+        rules(mayHaveRead.and(period -> written.isBefore(period.to()))).map(Rules::decoder),
+        areKnownAt(written) ? Stream.empty() : Stream.of(ownDecoder));
+  }
+
+  private Stream<Rules> rules(Predicate<SettingsJournal.Period> isWanted) {
+    return periods.stream()
+        .filter(period -> isWanted.test(period.times()))
+        .flatMap(period -> period.rules().get().stream());
+  }
+
+  private Optional<Rules> rulesAt(Instant time) {
+    return Optional.ofNullable(byStart.floorEntry(time))
+        .or(() -> Optional.ofNullable(byStart.firstEntry()))
+        .flatMap(entry -> entry.getValue().rules().get());
   }
 }

@@ -7,6 +7,7 @@ import io.delayline.feature.requests.decide.MarkerWriter;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.ops.recovery.survey.MarkerSet;
 import io.delayline.order.WriteOrder;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.List;
  * and then the markers of the cancels by due time. They take effect only after {@link #flush}. All
  * replicas must be stopped. Thread-safe.
  */
-public final class MarkerRestorer implements MarkerWriter {
+final class MarkerRestorer implements MarkerWriter {
   private final ReplayedMarkerWriter singles;
   private final WindowPackWriter packs;
   private final MarkerSet inTable;
@@ -25,7 +26,7 @@ public final class MarkerRestorer implements MarkerWriter {
   /**
    * @param inTable the markers that the table has; if the set omits some, they are stored again
    */
-  public MarkerRestorer(ReplayedMarkerWriter singles, MarkerSet inTable) {
+  MarkerRestorer(ReplayedMarkerWriter singles, MarkerSet inTable) {
     this.singles = singles;
     this.packs = new WindowPackWriter(singles.store(), singles.policy().markerRetention());
     this.inTable = inTable;
@@ -33,7 +34,7 @@ public final class MarkerRestorer implements MarkerWriter {
   }
 
   /** Stores a decided marker of the copy. */
-  public void copy(CancelMarker marker, MarkerState state) {
+  void copy(CancelMarker marker, MarkerState state) {
     if (!inTable.contains(marker, state)) {
       fromCopy.add(marker, state);
       write(marker, state);
@@ -41,7 +42,7 @@ public final class MarkerRestorer implements MarkerWriter {
   }
 
   /** Stores the marker of a cancel that was in time, unless it is already decided. */
-  public void cancel(CancelRequest request) {
+  void cancel(CancelRequest request) {
     new CancelDecider(singles.store(), this).cancel(request);
   }
 
@@ -75,7 +76,7 @@ public final class MarkerRestorer implements MarkerWriter {
     }
   }
 
-  public void flush() {
+  void flush() {
     packs.flush();
   }
 }

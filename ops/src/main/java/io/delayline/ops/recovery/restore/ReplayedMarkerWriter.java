@@ -19,7 +19,7 @@ import java.util.function.BiPredicate;
  *
  * @param takesEffect decides a marker, given the timestamp of its request
  */
-public record ReplayedMarkerWriter(
+record ReplayedMarkerWriter(
     MarkerStore store,
     CancelStatusQuery status,
     CancelPolicy policy,
@@ -42,7 +42,7 @@ public record ReplayedMarkerWriter(
   }
 
   /** Stores a marker with this state, unless it is already decided. Returns its final state. */
-  public MarkerState write(CancelMarker marker, MarkerState decision) {
+  MarkerState write(CancelMarker marker, MarkerState decision) {
     MarkerState state =
         store.createIfAbsent(marker, decision, marker.expiry(policy.markerRetention()));
     return state == MarkerState.ASKED ? store.decide(marker, decision) : state;

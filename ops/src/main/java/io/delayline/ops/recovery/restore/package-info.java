@@ -1,4 +1,4 @@
-/** Reads and restores cancel markers in bulk. */
+/** Stores the requests, series and messages that a recovery has found missing. */
 @NullMarked
 package io.delayline.ops.recovery.restore;
 

@@ -39,7 +39,11 @@ public final class AwsResources implements AutoCloseable {
 
   public Table table(String name) {
     Supplier<DynamoStores> plain = new Lazy<>(() -> DynamoStores.open(dynamo.get(), name, metrics));
-    return new DynamoTable(name, plain, DynamoStores::withRetries);
+    return new DynamoTable(
+        name,
+        plain,
+        DynamoStores::withRetries,
+        () -> new DynamoTableMaintenance(dynamo.get(), name, metrics));
   }
 
   public DelayQueue delayQueue() {
@@ -62,8 +66,14 @@ public final class AwsResources implements AutoCloseable {
     private final String name;
     private final Supplier<DynamoStores> plain;
     private final Supplier<DynamoStores> stores;
+    private final Supplier<TableMaintenance> maintenance;
 
-    DynamoTable(String name, Supplier<DynamoStores> plain, UnaryOperator<DynamoStores> retries) {
+    DynamoTable(
+        String name,
+        Supplier<DynamoStores> plain,
+        UnaryOperator<DynamoStores> retries,
+        Supplier<TableMaintenance> maintenance) {
+      this.maintenance = maintenance;
       this.name = name;
       this.plain = plain;
       this.stores = new Lazy<>(() -> retries.apply(plain.get()));
@@ -86,7 +96,7 @@ public final class AwsResources implements AutoCloseable {
 
     @Override
     public TableMaintenance maintenance() {
-      return new DynamoTableMaintenance(dynamo.get(), name, metrics);
+      return maintenance.get();
     }
 
     @Override
@@ -96,8 +106,12 @@ public final class AwsResources implements AutoCloseable {
 
     @Override
     public Table outlastingOutages() {
+      // The scans of a long command keep the pace that the earlier ones have found.
       return new DynamoTable(
-          name, plain, each -> each.through(() -> new BulkCaller(BulkRetrier.SHARED)));
+          name,
+          plain,
+          each -> each.through(() -> new BulkCaller(BulkRetrier.SHARED)),
+          new Lazy<>(maintenance));
     }
   }
 }

@@ -2,7 +2,7 @@ package io.delayline.ops.cli.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.recovery.plan.RecoveryPlan;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
