@@ -11,7 +11,12 @@ public final class DeadLetterWiring {
 
   /** Reads the replicas' settings again for each scan. */
   public static DeadLetters letters(InstallationPorts ports) {
-    return new DeadLetters(ports.cluster(), () -> ports.readSettings().deadLetterTopics());
+    return new DeadLetters(
+        ports.cluster(),
+        () -> {
+          var _ = ports.cluster().settings(); // Reports a missing address before the table is read.
+          return ports.readSettings().deadLetterTopics();
+        });
   }
 
   public static DeadLetterQuery query(InstallationPorts ports) {
