@@ -219,7 +219,7 @@ public final class SimLedger {
   /** The records in a dead letter: a single record, or those of a bundle. */
   private List<Integer> numbers(DeadLetter letter) {
     String id = text(letter, HeaderNames.ID);
-    if (!id.isEmpty()) {
+    if (!id.isEmpty() || contents.numberByOrigin(letter.origin()).isPresent()) {
       int number =
           contents
               .numberByOrigin(letter.origin())
