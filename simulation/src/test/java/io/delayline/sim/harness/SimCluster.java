@@ -114,7 +114,9 @@ public final class SimCluster {
   /** Removes all records of a topic, and leaves no sign of it in its offsets or its configs. */
   public void erase(String topic) {
     kafka().records(topic).forEach(record -> kafka.remove(record.origin()));
-    kafka.ranges(List.of(topic)).forEach(range -> expire(range.partition(), range.end()));
+    delayPartitions.stream()
+        .filter(each -> each.topic().equals(topic))
+        .forEach(each -> env.topics().expire(each, env.topics().end(each)));
   }
 
   /** Removes all records of a topic, as compaction does if each key has a newer one. */

@@ -425,6 +425,10 @@ final class Incident {
   }
 
   Recovery plan() {
+    // A scenario may have no record, but a group without any commit would count as expired.
+    if (!damages.contains(Damage.OFFSETS_EXPIRED) && kafka.kafka().commits().isEmpty()) {
+      env.topics().resetOffset(LAGGING, 0);
+    }
 
     Optional<Table> own = Optional.of(table()).filter(_ -> tableExists);
     Optional<Table> other =

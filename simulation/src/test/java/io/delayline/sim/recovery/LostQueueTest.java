@@ -191,7 +191,6 @@ class LostQueueTest extends IncidentTestBase {
   @Test
   void needsStoppedReplicasOnceThePromotedRowsMayBeDeleted() {
     prepare(NEW_TABLE, DAMAGE + 3 * 3_600);
-    workload.message(10, 10); // A group without any commit counts as expired.
     incident.runUntilRecovery();
     Recovery planned = incident.plan();
     s.run(DAMAGE + 3.5 * 3_600);
@@ -212,7 +211,6 @@ class LostQueueTest extends IncidentTestBase {
   void needsStoppedReplicasIfAnEarlierReleaseMayHavePromotedTheRows() {
     prepare(SETUP, 1_000, Damage.QUEUES_PURGED);
     incident.whileRunning(1_010);
-    workload.message(10, 10); // A group without any commit counts as expired.
 
     assertThatThrownBy(incident::run).hasMessageContaining("have kept their promoted rows");
   }
