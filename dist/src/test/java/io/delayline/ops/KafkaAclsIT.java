@@ -1,5 +1,8 @@
 package io.delayline.ops;
 
+
+import io.delayline.ops.wiring.InstallationPorts;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.delayline.InProcess;
 import io.delayline.local.RelayProcess;
@@ -11,7 +14,6 @@ import io.delayline.ops.BashRunner.ScriptResult;
 import io.delayline.ops.SecurityPage.Grant;
 import io.delayline.ops.cli.CommandNames;
 import io.delayline.ops.cli.DelaylineCli;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.topic.TopicRetention;
 import io.delayline.testkit.ScaledTimes;
 import java.io.IOException;
@@ -361,8 +363,8 @@ class KafkaAclsIT {
   }
 
   private void raiseRetention() throws Exception {
-    try (DeploymentClient client = client("operator");
-        Admin admin = Admin.create(new HashMap<String, Object>(client.kafka().common()))) {
+    try (InstallationPorts ports = portsOf("operator");
+        Admin admin = Admin.create(new HashMap<String, Object>(ports.cluster().settings().common()))) {
       for (String name : List.of("delay.shop", "delay.shop.dlt")) {
         var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
         admin.describeConfigs(List.of(topic)).all().get(); // as kafka-configs.sh does
@@ -377,8 +379,8 @@ class KafkaAclsIT {
   private void findOpenTransaction(Site site) throws Exception {
     var partition = new TopicPartition("delay.shop", 0);
     try (var producer = site.kafka().producer(Map.of("transactional.id", TRANSACTION));
-        DeploymentClient client = client("reader");
-        Admin admin = Admin.create(new HashMap<String, Object>(client.kafka().common()))) {
+        InstallationPorts ports = portsOf("reader");
+        Admin admin = Admin.create(new HashMap<String, Object>(ports.cluster().settings().common()))) {
       producer.initTransactions();
       producer.beginTransaction();
       producer.send(new ProducerRecord<>(partition.topic(), 0, null, new byte[1])).get();
@@ -457,8 +459,8 @@ class KafkaAclsIT {
   }
 
   private void readHowCompleteTopicsAre() {
-    try (DeploymentClient client = client("reader")) {
-      var kafka = new TopicRetention(client.ports().cluster(), client.ports().wall());
+    try (InstallationPorts ports = portsOf("reader")) {
+      var kafka = new TopicRetention(ports.cluster(), ports.wall());
       softly.assertThat(kafka.completeSince("delay.billing.dlt")).isEmpty();
 
       softly.assertThat(kafka.completeSince("invoices")).isEmpty();
@@ -474,8 +476,8 @@ class KafkaAclsIT {
     softly.assertThat(run("reader", RECOVER + " --dry-run")).contains(group);
     softly.assertThat(offsets(admin)).isEmpty();
 
-    try (DeploymentClient client = client("relay")) {
-      var kafka = new TopicRetention(client.ports().cluster(), client.ports().wall());
+    try (InstallationPorts ports = portsOf("relay")) {
+      var kafka = new TopicRetention(ports.cluster(), ports.wall());
       softly
           .assertThatThrownBy(() -> kafka.completeSince("invoices"))
           .hasMessageContainingAll("DescribeConfigs", "topic invoices");
@@ -528,10 +530,10 @@ class KafkaAclsIT {
   }
 
   /** Omits the AWS variables, which a client would keep as properties of this JVM. */
-  private DeploymentClient client(String user) {
+  private InstallationPorts portsOf(String user) {
     Map<String, String> environment = environment(user);
     environment.keySet().removeIf(name -> name.startsWith("AWS_"));
-    return DeploymentClient.create(null, environment);
+    return InstallationPorts.open(environment);
   }
 
   private Map<String, String> environment(String user) {

@@ -1,12 +1,13 @@
 package io.delayline.ops;
 
+import io.delayline.ops.wiring.InstallationPorts;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.delayline.feature.journal.JournalEntry.Settings;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.drill.Site;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.testkit.PromotedSite;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ class AbandonedDeploymentIT {
   void theRunningReplicaRecordsItsSettingsAgainAndReportsWhatWasLeft(OpsTestDeployment deployment)
       throws Exception {
     try (Site site = PromotedSite.in(deployment.world(), "abandoned");
-        DeploymentClient client = DeploymentClient.create(null, site.environment())) {
+        InstallationPorts ports = InstallationPorts.open(site.environment())) {
       String target = site.target("orders", 1);
       site.createDelayTopic("abandoned-added", 1);
       Map<String, String> settings = Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on");
@@ -42,7 +43,7 @@ class AbandonedDeploymentIT {
       changed.put("DELAYLINE_ID_INDEX", "off");
       RelayProcess abandoned = site.start(changed);
       send(site, target);
-      await().atMost(Site.START_LIMIT).until(() -> hasCommitted(client, site, "abandoned-added"));
+      await().atMost(Site.START_LIMIT).until(() -> hasCommitted(ports, "abandoned-added"));
       abandoned.stop();
       send(site, target);
       assertThat(cli.run(1, "check"))
@@ -54,7 +55,7 @@ class AbandonedDeploymentIT {
           .until(() -> running.status().path("problems").toString().contains("unread records"));
 
       assertThat(
-              client.table().journal().read(Settings.class, Instant.EPOCH).stream()
+              ports.table().stores().journal().read(Settings.class, Instant.EPOCH).stream()
                   .map(entry -> entry.values().get("DELAYLINE_ID_INDEX"))
                   .dropWhile("on"::equals))
           .containsExactly("off", "on");
@@ -62,11 +63,9 @@ class AbandonedDeploymentIT {
     }
   }
 
-  private static boolean hasCommitted(DeploymentClient client, Site site, String topic) {
-    try (var admin = client.topics()) {
-      return admin.committed(site.group()).entrySet().stream()
-          .anyMatch(it -> it.getKey().topic().equals(topic) && it.getValue().next() > 0);
-    }
+  private static boolean hasCommitted(InstallationPorts ports, String topic) {
+    return ports.cluster().commits().entrySet().stream()
+        .anyMatch(each -> each.getKey().topic().equals(topic) && each.getValue().offsets().next() > 0);
   }
 
   private static void send(Site site, String target) throws Exception {

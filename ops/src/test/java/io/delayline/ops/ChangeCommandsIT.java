@@ -1,5 +1,7 @@
 package io.delayline.ops;
 
+import io.delayline.ops.wiring.InstallationPorts;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -17,7 +19,6 @@ import io.delayline.local.drill.Site;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.terminal.TerminalText;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.query.pending.DueHistogram;
 import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.ops.wiring.PendingWiring;
@@ -99,11 +100,11 @@ class ChangeCommandsIT {
   }
 
   private static void assertDelivered(String topic, byte[] value) {
-    try (var client = DeploymentClient.create(null, site.environment())) {
+    try (var ports = InstallationPorts.open(site.environment())) {
       SourceRecord record =
           Awaitility.await()
               .atMost(TIMEOUT)
-              .until(() -> client.readRecord(new RecordOrigin(topic, 0, 0)), Optional::isPresent)
+              .until(() -> ports.cluster().read(new RecordOrigin(topic, 0, 0)), Optional::isPresent)
               .orElseThrow();
       assertThat(record.key()).isEqualTo(KEY);
       assertThat(record.value()).isEqualTo(value);
@@ -179,17 +180,17 @@ class ChangeCommandsIT {
       });
     }
 
-    try (var client = DeploymentClient.create(null, site.environment())) {
+    try (var ports = InstallationPorts.open(site.environment())) {
       // A scan can miss the markers that the replica moves meanwhile.
       List<ScannedItem.Marker> markers =
           Awaitility.await("the scan finds every marker")
               .atMost(TIMEOUT)
-              .until(() -> scanMarkers(client, due), found -> found.size() == ids.size());
+              .until(() -> scanMarkers(ports, due), found -> found.size() == ids.size());
       assertThat(markers).allMatch(found -> found.state() == MarkerState.CANCELLED);
       assertThat(markers.stream().map(found -> found.marker().shard()).distinct())
           .as("none is a single marker")
           .allMatch(key ->
-              FixtureMarkers.read(client.table().markerStore(), MarkerRange.all(key)).isEmpty());
+              FixtureMarkers.read(ports.table().stores().markerStore(), MarkerRange.all(key)).isEmpty());
     }
     String message = indexed + " --id timeout-7";
     assertThat(cli.run(0, "find " + message)).contains("CANCELLED").doesNotContain("PARKED");
@@ -199,9 +200,9 @@ class ChangeCommandsIT {
   }
 
   /** Returns the markers of a due second that {@code recover} reads. */
-  private static List<ScannedItem.Marker> scanMarkers(DeploymentClient client, Instant due) {
+  private static List<ScannedItem.Marker> scanMarkers(InstallationPorts ports, Instant due) {
     List<ScannedItem.Marker> markers = new ArrayList<>();
-    TableMaintenance table = client.maintenance(site.table());
+    TableMaintenance table = ports.table().maintenance();
     for (int segment = 0; segment < TableMaintenance.SEGMENTS; segment++) {
       table.scan(
           segment,
@@ -246,8 +247,8 @@ class ChangeCommandsIT {
     String value = setting.equals("TOPIC_TARGETS") ? site.delayTopic() + "=other" : "other";
 
     BashRunner.ScriptResult result;
-    try (var client = DeploymentClient.create(null, site.environment())) {
-      JournalStore journal = client.table().journal();
+    try (var ports = InstallationPorts.open(site.environment())) {
+      JournalStore journal = ports.table().stores().journal();
       Settings actual = journal.read(Settings.class, Instant.EPOCH).getLast();
       Map<String, String> changed = new HashMap<>(actual.values());
       changed.put("DELAYLINE_" + setting, value);
@@ -378,12 +379,12 @@ class ChangeCommandsIT {
         }
       }
     }
-    try (var client = DeploymentClient.create(null, site.environment())) {
+    try (var ports = InstallationPorts.open(site.environment())) {
       Awaitility.await()
           .atMost(TIMEOUT)
           .untilAsserted(() ->
               assertThat(
-                      PendingWiring.backlog(client.ports())
+                      PendingWiring.backlog(ports)
                           .histogram(due, due.plusMillis(1), Duration.ofMinutes(1))
                           .buckets())
                   .extracting(DueHistogram.DueBucket::records, DueHistogram.DueBucket::cancelled)
@@ -399,9 +400,9 @@ class ChangeCommandsIT {
   @Test
   void backlogCountsCancelsWhileCancellationIsOff(OpsTestDeployment deployment) throws Exception {
     try (Site off = PromotedSite.in(deployment.world(), "cancels-off");
-        var client = DeploymentClient.create(null, off.environment())) {
+        var ports = InstallationPorts.open(off.environment())) {
       long hour = BacklogMinute.hour(Instant.now().plus(Duration.ofDays(20)).getEpochSecond());
-      client.table().backlog().add(List.of(new BacklogMinute(hour, 20, 1, 1, 5)));
+      ports.table().stores().backlog().add(List.of(new BacklogMinute(hour, 20, 1, 1, 5)));
       var command = new InProcessCli(off.environment());
       assertThat(command.run("backlog").output())
           .as("the replicas' settings are unknown")
@@ -416,9 +417,8 @@ class ChangeCommandsIT {
   @Test
   void backlogAndTheReplicaWarnOfACrowdedSecond() {
     long minute = BacklogMinute.hour(Instant.now().plus(Duration.ofDays(20)).getEpochSecond());
-    try (var client = DeploymentClient.create(null, site.environment())) {
-      client
-          .table()
+    try (var ports = InstallationPorts.open(site.environment())) {
+      ports.table().stores()
           .backlog()
           .add(
               List.of(

@@ -1,5 +1,8 @@
 package io.delayline.ops;
 
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.source.Scan;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,10 +12,8 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.ops.action.change.ChangeResult;
 import io.delayline.ops.base.QueryJson;
 import io.delayline.ops.base.terminal.TerminalText;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.console.ConsoleOptions;
 import io.delayline.ops.console.ConsoleServer;
-import io.delayline.ops.source.TopicScanner;
 import io.delayline.ops.wiring.ChangeWiring;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
@@ -55,7 +56,7 @@ class IdCommandsIT {
   private static String indexed;
   private static String unindexed;
   private static InProcessCli cli;
-  private static DeploymentClient client;
+  private static InstallationPorts ports;
   private static ConsoleServer console;
 
   private final Instant due = Instant.now().plus(Duration.ofDays(3)).truncatedTo(ChronoUnit.MILLIS);
@@ -79,14 +80,14 @@ class IdCommandsIT {
             "15m");
     site.awaitServing(List.of(site.start(settings)));
     cli = new InProcessCli(site.environment()).with(settings);
-    client = DeploymentClient.create(null, cli.environment());
-    console = ConsoleServer.start(client.ports(), ConsoleOptions.local(0));
+    ports = InstallationPorts.open(cli.environment());
+    console = ConsoleServer.start(ports, ConsoleOptions.local(0));
   }
 
   @AfterAll
   static void stop() {
     console.close();
-    client.close();
+    ports.close();
     site.close();
   }
 
@@ -126,16 +127,11 @@ class IdCommandsIT {
     await("find " + topic + " --id " + id + "#2", "that message is DELIVERED");
 
     List<String> headers = new ArrayList<>();
-    TopicScanner.scan(
-        client.kafka(),
-        List.of(topic),
-        Optional.empty(),
-        TopicScanner.ScanLimit.NONE,
+    ports.cluster().forEach(Scan.of(topic),
         record -> {
           if (Arrays.equals(record.key(), id.getBytes(UTF_8))) {
             record.headers().forEach(header -> headers.add(header.name() + "=" + header.text()));
           }
-          return true;
         });
     assertThat(headers).contains("delayed-attempt=2", "delayed-first-failure=no stock");
     assertThat(run(1, "cancel --due " + first, topic, id + "#2"))
@@ -190,8 +186,7 @@ class IdCommandsIT {
   void findsAGeneratedIdAndSaysWhyItCannotBeCancelled() {
     var record = new ProducerRecord<byte[], byte[]>(indexed, new byte[0]);
     String id =
-        client
-            .produce(List.of(new DelayedRecordFactory(site.delayTopic()).delay(record, due)))
+        ports.cluster().produce(List.of(new DelayedRecordFactory(site.delayTopic()).delay(record, due)))
             .getFirst()
             .origin()
             .toString();
@@ -314,7 +309,7 @@ class IdCommandsIT {
     RecordOrigin first = send(indexed, "expired", soon);
     RecordOrigin second = send(indexed, "expired", soon);
     Awaitility.await()
-        .until(() -> client.ports().intakeWait().await(Duration.ZERO, Duration.ZERO, _ -> {}) == 0);
+        .until(() -> ports.intakeWait().await(Duration.ZERO, Duration.ZERO, _ -> {}) == 0);
     try (var admin = Admin.create(Map.of("bootstrap.servers", deployment.bootstrap()))) {
       var partition = new TopicPartition(first.topic(), first.partition());
       admin
@@ -331,7 +326,7 @@ class IdCommandsIT {
     run(0, "send --until " + due + " " + first, indexed, id);
     run(0, "send --until " + due + " " + second, indexed, id);
     Awaitility.await()
-        .until(() -> client.ports().intakeWait().await(Duration.ZERO, Duration.ZERO, _ -> {}) == 0);
+        .until(() -> ports.intakeWait().await(Duration.ZERO, Duration.ZERO, _ -> {}) == 0);
   }
 
   @Test
@@ -384,7 +379,7 @@ class IdCommandsIT {
   void aRequestHasAKnownOrderWithTheNextMessageOfAnIdWithoutAKey(boolean isMove) {
     String id = UUID.randomUUID().toString();
     await("find " + sendWithoutKey(id, 0), "PARKED");
-    var changes = ChangeWiring.service(client.ports(), Duration.ofMinutes(1), _ -> {});
+    var changes = ChangeWiring.service(ports, Duration.ofMinutes(1), _ -> {});
     ChangeResult result =
         isMove ? changes.reschedule(indexed, id, null, due) : changes.cancel(indexed, id, null);
     RecordOrigin next = sendWithoutKey(id, 1);
@@ -401,13 +396,13 @@ class IdCommandsIT {
 
   private static RecordPosition cancelById(String id) {
     ChangeResult cancel =
-        ChangeWiring.service(client.ports(), Duration.ofMinutes(1), _ -> {})
+        ChangeWiring.service(ports, Duration.ofMinutes(1), _ -> {})
             .cancel(indexed, id, null);
     return positionOf(Objects.requireNonNull(cancel.request()));
   }
 
   private static RecordPosition positionOf(RecordOrigin origin) {
-    return RecordPosition.of(client.readRecord(origin).orElseThrow());
+    return RecordPosition.of(ports.cluster().read(origin).orElseThrow());
   }
 
   private static RecordOrigin send(String topic, String id, String... headers) {
@@ -420,15 +415,14 @@ class IdCommandsIT {
     Stream.concat(Stream.of("delay-topic=" + topic, "delay-id=" + id), Stream.of(headers))
         .map(header -> header.split("=", 2))
         .forEach(parts -> record.headers().add(parts[0], parts[1].getBytes(UTF_8)));
-    return client.produce(List.of(record)).getFirst().origin();
+    return ports.cluster().produce(List.of(record)).getFirst().origin();
   }
 
   /** Sends a message, waits until it is parked, and returns its due time. */
   private static Instant park(String topic, String id, String... headers) {
     RecordOrigin origin = send(topic, id, headers);
     await("find " + origin, "PARKED");
-    return client
-        .decode(client.readRecord(origin).orElseThrow())
+    return ports.readSettings().decode(ports.cluster().read(origin).orElseThrow())
         .messageToDeliver()
         .orElseThrow()
         .due();

@@ -1,11 +1,12 @@
 package io.delayline.ops;
 
+import io.delayline.ops.wiring.InstallationPorts;
+
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.config.Config;
 import io.delayline.ops.action.smoke.SmokeRunner;
-import io.delayline.ops.client.DeploymentClient;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -114,7 +115,7 @@ class OperatorPolicyTest {
 
   private static Set<String> calls(Predicate<CallGraph.Method> excluded)
       throws IOException, URISyntaxException {
-    return new CallGraph(DeploymentClient.class, Config.class)
+    return new CallGraph(InstallationPorts.class, Config.class)
             .reachableFrom(
                 type ->
                     type.startsWith("io/delayline/ops/")

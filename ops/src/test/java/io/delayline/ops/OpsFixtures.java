@@ -1,5 +1,6 @@
 package io.delayline.ops;
 
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.adapter.aws.dynamodb.TestTable;
@@ -14,10 +15,8 @@ import io.delayline.model.Header;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.ops.fact.settings.CommandSettings;
-import io.delayline.ops.fact.settings.ReplicaRules;
 import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.relay.headers.RecordDecoder;
 import java.time.Instant;
@@ -61,30 +60,6 @@ public final class OpsFixtures {
       headers.add(new Header(texts[i], texts[i + 1].getBytes(UTF_8)));
     }
     return headers;
-  }
-
-  /** A client with these settings, for tests that connect to nothing. */
-  public static DeploymentClient offlineClient(Map<String, String> settings) {
-    Map<String, String> all = new HashMap<>(settings);
-    all.put("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", "127.0.0.1:1");
-    return DeploymentClient.create(null, all);
-  }
-
-  /** The rules of replicas that have this client's settings. */
-  public static ReplicaRules rulesOf(DeploymentClient client) {
-    return new ReplicaRules(client, client.config().recordDecoder(), Optional.empty());
-  }
-
-  /** What this client learns from a journal in which replicas have recorded these settings. */
-  public static ReplicaRules recordedRules(
-      DeploymentClient client, List<Map<String, String>> history) {
-    var table = new TestTable();
-    for (int i = 0; i < history.size(); i++) {
-      table
-          .journal()
-          .put(new JournalEntry.Settings(Instant.ofEpochSecond(i), history.get(i), i == 0));
-    }
-    return ReplicaRules.from(table.journal(), client, client.config().topics().delayTopics());
   }
 
   /** The settings of replicas that have always had those of the command. */

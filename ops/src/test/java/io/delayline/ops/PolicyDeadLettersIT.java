@@ -1,5 +1,7 @@
 package io.delayline.ops;
 
+import io.delayline.ops.wiring.InstallationPorts;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +10,6 @@ import io.delayline.local.Topics;
 import io.delayline.local.drill.Site;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.deadletter.RejectedRecord;
 import java.time.Instant;
 import java.util.HashMap;
@@ -26,12 +27,12 @@ class PolicyDeadLettersIT {
   @Test
   void listsThePolicysTopicAndWithholdsTheFailure(OpsTestDeployment deployment) {
     try (Site site = deployment.newSite("policy");
-        var client = DeploymentClient.create(null, site.environment())) {
-      addPolicy(deployment, client, "policy-failed");
+        var ports = InstallationPorts.open(site.environment())) {
+      addPolicy(deployment, ports, "policy-failed");
       var letter = new ProducerRecord<byte[], byte[]>("policy-failed", "canary".getBytes(UTF_8));
       letter.headers().add(HeaderNames.DELAYED_ERROR, "RETRIES_EXHAUSTED".getBytes(UTF_8));
       letter.headers().add(HeaderNames.FAILURE, "Cannot parse canary".getBytes(UTF_8));
-      client.produce(List.of(letter));
+      ports.cluster().produce(List.of(letter));
       var cli = new InProcessCli(site.environment());
 
       assertThat(cli.run(0, "dead-letters list")).contains("policy-failed-0-0", "1 dead letters");
@@ -46,15 +47,15 @@ class PolicyDeadLettersIT {
   @Test
   void showsADeadLetterAsResentIfItsDuplicateInThePolicysTopicWas(OpsTestDeployment deployment) {
     try (Site site = deployment.newSite("twice");
-        var client = DeploymentClient.create(null, site.environment())) {
-      addPolicy(deployment, client, "twice-failed");
-      String ownTopic = client.config().deadLetterTopics().iterator().next();
-      RecordOrigin own = reject(client, ownTopic);
-      RecordOrigin duplicate = reject(client, "twice-failed");
-      String hash = RejectedRecord.of(client.readRecord(duplicate).orElseThrow()).hash();
+        var ports = InstallationPorts.open(site.environment())) {
+      addPolicy(deployment, ports, "twice-failed");
+      String ownTopic = ports.own().config().deadLetterTopics().iterator().next();
+      RecordOrigin own = reject(ports, ownTopic);
+      RecordOrigin duplicate = reject(ports, "twice-failed");
+      String hash = RejectedRecord.of(ports.cluster().read(duplicate).orElseThrow()).hash();
       var marker = new ProducerRecord<byte[], byte[]>("twice-failed", null);
       marker.headers().add(HeaderNames.DELAYED_RESENT_HASH, hash.getBytes(UTF_8));
-      client.produce(List.of(marker));
+      ports.cluster().produce(List.of(marker));
 
       assertThat(new InProcessCli(site.environment()).run(0, "dead-letters show " + own))
           .contains("state: resent");
@@ -64,32 +65,32 @@ class PolicyDeadLettersIT {
   @Test
   void showsADeadLetterAlthoughThePolicysTopicIsMissing(OpsTestDeployment deployment) {
     try (Site site = deployment.newSite("gone");
-        var client = DeploymentClient.create(null, site.environment())) {
-      recordPolicy(client, "gone-failed");
-      RecordOrigin own = reject(client, client.config().deadLetterTopics().iterator().next());
+        var ports = InstallationPorts.open(site.environment())) {
+      recordPolicy(ports, "gone-failed");
+      RecordOrigin own = reject(ports, ports.own().config().deadLetterTopics().iterator().next());
 
       assertThat(new InProcessCli(site.environment()).run(0, "dead-letters show " + own))
           .contains("RETRIES_EXHAUSTED", "state: unknown");
     }
   }
 
-  private static RecordOrigin reject(DeploymentClient client, String topic) {
+  private static RecordOrigin reject(InstallationPorts ports, String topic) {
     var letter = new ProducerRecord<byte[], byte[]>(topic, new byte[0]);
     letter.headers().add(HeaderNames.DELAYED_ERROR, "RETRIES_EXHAUSTED".getBytes(UTF_8));
     letter.headers().add(HeaderNames.DELAYED_ORIGIN, "delay-0-7".getBytes(UTF_8));
     letter.headers().add(HeaderNames.DELAYED_CREATED, "1700000000000".getBytes(UTF_8));
-    return client.produce(List.of(letter)).getFirst().origin();
+    return ports.cluster().produce(List.of(letter)).getFirst().origin();
   }
 
   private static void addPolicy(
-      OpsTestDeployment deployment, DeploymentClient client, String topic) {
+      OpsTestDeployment deployment, InstallationPorts ports, String topic) {
     deployment.world().topics().create(List.of(topic), 1, Topics.LOG_APPEND_TIME);
-    recordPolicy(client, topic);
+    recordPolicy(ports, topic);
   }
 
-  private static void recordPolicy(DeploymentClient client, String topic) {
-    Map<String, String> replicas = new HashMap<>(client.config().recordedValues());
+  private static void recordPolicy(InstallationPorts ports, String topic) {
+    Map<String, String> replicas = new HashMap<>(ports.own().config().recordedValues());
     replicas.put("DELAYLINE_RETRY_SLOW", "1m; dead-letter=" + topic);
-    client.table().journal().put(new JournalEntry.Settings(Instant.now(), replicas, true));
+    ports.table().stores().journal().put(new JournalEntry.Settings(Instant.now(), replicas, true));
   }
 }

@@ -1,5 +1,10 @@
 package io.delayline.ops;
 
+import io.delayline.ops.wiring.SeriesWiring;
+
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +20,6 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.ops.action.change.ChangeOutcome;
 import io.delayline.ops.action.resend.HeaderOverrides;
 import io.delayline.ops.action.resend.ResendResult;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.deadletter.DeadLetterFilter;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.ops.wiring.ChangeWiring;
@@ -68,7 +72,7 @@ class ResendIT {
 
   private static Site site;
   private static RelayProcess relay;
-  private static DeploymentClient client;
+  private static InstallationPorts ports;
   private static InProcessCli cli;
   private static String orders;
 
@@ -83,13 +87,13 @@ class ResendIT {
     site.awaitServing(List.of(relay));
     Map<String, String> environment = new HashMap<>(site.environment());
     environment.putAll(SETTINGS);
-    client = DeploymentClient.create(null, environment);
+    ports = InstallationPorts.open(environment);
     cli = new InProcessCli(environment);
   }
 
   @AfterAll
   static void stop() {
-    client.close();
+    ports.close();
     site.close();
   }
 
@@ -118,7 +122,7 @@ class ResendIT {
             .atMost(TIMEOUT)
             .until(
                 () ->
-                    DeadLetterWiring.letters(client.ports()).find(all).all().stream()
+                    DeadLetterWiring.letters(ports).find(all).all().stream()
                         .filter(letter -> letter.origin().equals(origin))
                         .map(DeadLetterMetadata::position)
                         .toList(),
@@ -129,7 +133,7 @@ class ResendIT {
 
   private static void resendDespiteNewerMessage(String origin, Map<String, String> set) {
     var overrides = new HeaderOverrides(set, Set.of());
-    var query = DeadLetterWiring.actions(client.ports());
+    var query = DeadLetterWiring.actions(ports);
     DeadLetterFilter letter = awaitDeadLetter(origin);
     assertThat(query.resend(letter, overrides, _ -> {}))
         .extracting(
@@ -187,9 +191,9 @@ class ResendIT {
     Awaitility.await()
         .atMost(TIMEOUT)
         .untilAsserted(() ->
-            assertThat(client.ids(Duration.ZERO).latest(key))
+            assertThat(SeriesWiring.ids(ports).latest(key))
                 .filteredOn(
-                    message -> !client.arrivals().isCancelled(message) && daysAhead(message) > 0)
+                    message -> !Withdrawals.forFew(ports.table(), ports.wall()).isCancelled(message) && daysAhead(message) > 0)
                 .map(ResendIT::daysAhead)
                 .containsExactlyInAnyOrder(days));
   }
@@ -236,7 +240,7 @@ class ResendIT {
                 records.delay(message, Schedule.after(Duration.ofDays(900)).withId("skewed")),
                 now + 4_000));
     send(stamped(records.cancel(orders, message.key(), "skewed"), now));
-    var query = DeadLetterWiring.actions(client.ports());
+    var query = DeadLetterWiring.actions(ports);
     var overrides = new HeaderOverrides(Map.of("delay-for", "1d"), Set.of());
     assertThat(query.resend(awaitDeadLetter(rejected), overrides, _ -> {}).warnings())
         .singleElement()
@@ -333,7 +337,7 @@ class ResendIT {
     assertThat(cli.run(1, send + " --dry-run")).contains("TARGET_REFUSED", "from 100000");
     Matcher sent = Pattern.compile("Sent (\\S+)").matcher(cli.run(1, send));
     assertThat(sent.find()).isTrue();
-    assertThat(DeadLetterWiring.letters(client.ports()).find(awaitDeadLetter(sent.group(1))).all())
+    assertThat(DeadLetterWiring.letters(ports).find(awaitDeadLetter(sent.group(1))).all())
         .map(DeadLetterMetadata::code)
         .containsExactly("TARGET_REFUSED");
   }
@@ -386,7 +390,7 @@ class ResendIT {
     send(APPEND_TIME, orders, "replaced", "delay-for", "1d");
     awaitPending(orders, "moved", 1L);
     awaitPending(orders, "replaced", 1L);
-    var changes = ChangeWiring.service(client.ports(), Duration.ofMillis(1), _ -> {});
+    var changes = ChangeWiring.service(ports, Duration.ofMillis(1), _ -> {});
     Instant later = Instant.now().plus(Duration.ofDays(3));
     relay.pause();
     try {
@@ -405,7 +409,7 @@ class ResendIT {
 
   @Test
   void aRescheduleWaitsForAMessageThatWasJustSent() {
-    var changes = ChangeWiring.service(client.ports(), TIMEOUT, _ -> relay.resume());
+    var changes = ChangeWiring.service(ports, TIMEOUT, _ -> relay.resume());
     relay.pause();
     try {
       send(APPEND_TIME, orders, "fresh", "delay-for", "1d");

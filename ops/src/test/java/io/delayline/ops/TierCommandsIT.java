@@ -1,5 +1,7 @@
 package io.delayline.ops;
 
+import io.delayline.ops.wiring.InstallationPorts;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,7 +12,6 @@ import io.delayline.local.drill.Counters;
 import io.delayline.local.drill.Site;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.runtime.MeterNames;
 import io.delayline.testkit.PromotedSite;
 import java.io.UncheckedIOException;
@@ -139,10 +140,10 @@ class TierCommandsIT {
   }
 
   private SourceRecord delivered(long offset) {
-    try (var client = DeploymentClient.create(null, settings)) {
+    try (var ports = InstallationPorts.open(settings)) {
       return Awaitility.await()
           .atMost(TIMEOUT)
-          .until(() -> client.readRecord(new RecordOrigin(target, 0, offset)), Optional::isPresent)
+          .until(() -> ports.cluster().read(new RecordOrigin(target, 0, offset)), Optional::isPresent)
           .orElseThrow();
     }
   }

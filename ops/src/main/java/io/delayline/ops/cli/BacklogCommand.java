@@ -3,7 +3,7 @@ package io.delayline.ops.cli;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.cli.text.BacklogText;
-import io.delayline.ops.query.overview.QueueDepthReader;
+import io.delayline.ops.source.QueueDepthReader;
 import io.delayline.ops.query.pending.BacklogReport;
 import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.ops.wiring.PendingWiring;

@@ -1,5 +1,6 @@
 package io.delayline.ops.cli;
 
+
 import io.delayline.model.PrintableText;
 import io.delayline.ops.cli.EffectiveSettings.Setting;
 import io.delayline.runtime.ConfigurationException;
@@ -44,7 +45,7 @@ final class ConfigCommand implements Callable<Integer> {
   }
 
   private List<String> problems() {
-    try (var _ = connection.createClient()) {
+    try (var _ = connection.open()) {
       return List.of();
     } catch (ConfigurationException e) {
       return e.problems();

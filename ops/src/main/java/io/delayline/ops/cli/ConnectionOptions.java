@@ -1,5 +1,6 @@
 package io.delayline.ops.cli;
 
+
 import static io.delayline.ops.base.EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS;
 
 import io.delayline.adapter.kafka.KafkaSettings;
@@ -8,7 +9,6 @@ import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
 import io.delayline.config.ConfigSources;
 import io.delayline.ops.base.EnvironmentDiscoveryFile;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.wiring.InstallationPorts;
 import java.io.File;
 import java.nio.file.Path;
@@ -77,11 +77,7 @@ final class ConnectionOptions {
     return InstallationPorts.open(loadSources());
   }
 
-  DeploymentClient createClient() {
-    return DeploymentClient.create(loadSources());
-  }
-
-  /** Lists the settings that {@link #createClient} uses. */
+  /** Lists the settings that {@link #open} uses. */
   EffectiveSettings effectiveSettings() {
     EffectiveSettings settings = new EffectiveSettings();
     Optional<Map<String, String>> local = selectLocal(System.getenv(), runningEnvironments());

@@ -45,7 +45,8 @@ record RecoveredInstallation(Config config) {
       try {
         return InstallationFactory.ask(config, question::apply);
       } catch (InterruptedException e) {
-        throw new InterruptException(e);
+        Thread.currentThread().interrupt();
+        throw new IllegalStateException("The recovery was interrupted.", e);
       }
     });
   }

@@ -11,7 +11,7 @@ import io.delayline.ops.source.Cluster;
 import io.delayline.ops.source.HttpReplicas;
 import io.delayline.ops.source.KafkaCluster;
 import io.delayline.ops.source.Replicas;
-import io.delayline.ops.source.table.AwsResources;
+import io.delayline.ops.source.table.AwsClients;
 import io.delayline.ops.source.table.Table;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.ConfigurationException;
@@ -69,7 +69,7 @@ public record InstallationPorts(
     int port = config.service().httpPort();
     var cluster = new KafkaCluster(own::kafka, group, port);
     var producerCluster = new KafkaCluster(() -> asProducer(own.kafka()), group, port);
-    var aws = new AwsResources(config);
+    var aws = new AwsClients(config);
     var replicas = new HttpReplicas();
     return new InstallationPorts(
         own,

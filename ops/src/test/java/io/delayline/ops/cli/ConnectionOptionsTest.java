@@ -1,5 +1,6 @@
 package io.delayline.ops.cli;
 
+
 import static io.delayline.ops.base.EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -87,7 +88,7 @@ class ConnectionOptionsTest {
     PrintStream original = System.err;
     System.setErr(new PrintStream(captured, true, UTF_8));
     try {
-      options.createClient().close();
+      options.open().close();
     } finally {
       System.setErr(original);
     }

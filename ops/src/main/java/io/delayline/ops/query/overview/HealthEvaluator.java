@@ -1,5 +1,7 @@
 package io.delayline.ops.query.overview;
 
+import io.delayline.ops.source.QueueDepth;
+
 import static io.delayline.ops.query.overview.HealthVerdict.Level.CHECKING;
 import static io.delayline.ops.query.overview.HealthVerdict.Level.CRITICAL;
 import static io.delayline.ops.query.overview.HealthVerdict.Level.HEALTHY;
@@ -20,7 +22,6 @@ final class HealthEvaluator {
   private static final int MAX_LATENESS_MILLIS = 2_000;
   private static final int MAX_CONSUMER_LAG = 10_000;
   private static final int MAX_PROMOTION_LAG_SECONDS = 300;
-  static final int MAX_VISIBLE_BUNDLES = 1_000;
   private static final int MAX_IN_FLIGHT_BUNDLES = 100_000;
   private static final int MAX_CLOCK_SKEW_SECONDS = 1;
 
@@ -143,7 +144,7 @@ final class HealthEvaluator {
   }
 
   private void checkQueue(QueueDepth depth) {
-    if (depth.visible() > MAX_VISIBLE_BUNDLES) {
+    if (depth.visible() > QueueDepth.MAX_VISIBLE_BUNDLES) {
       add(
           WARNING,
           "queue-backlog",

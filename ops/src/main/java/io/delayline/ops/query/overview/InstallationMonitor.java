@@ -1,5 +1,8 @@
 package io.delayline.ops.query.overview;
 
+import io.delayline.ops.source.QueueDepthReader;
+import io.delayline.ops.source.QueueDepth;
+
 import io.delayline.config.Config;
 import io.delayline.ops.fact.stored.PromotionProgress;
 import io.delayline.ops.query.pending.BacklogQuery;

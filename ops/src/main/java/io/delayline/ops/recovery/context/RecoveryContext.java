@@ -123,7 +123,8 @@ public record RecoveryContext(
         host.newSleeper().sleep(Duration.between(now(), time));
       }
     } catch (InterruptedException e) {
-      throw new InterruptException(e);
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("The recovery was interrupted.", e);
     }
   }
 

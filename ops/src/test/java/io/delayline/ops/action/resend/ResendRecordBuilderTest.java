@@ -1,5 +1,7 @@
 package io.delayline.ops.action.resend;
 
+import io.delayline.ops.fact.settings.CommandSettings;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -19,7 +21,6 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.OpsFixtures;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.delivery.OutgoingHeaders;
 import io.delayline.relay.headers.RecordDecoder;
@@ -283,7 +284,7 @@ class ResendRecordBuilderTest {
             Optional.empty(),
             List.of(superseded ? new Withdrawal.Found("a cancel") : Withdrawal.NONE));
     RecordDecoder decoder =
-        DeploymentClient.readConfig(Map.of("DELAYLINE_ID_INDEX", "off")).recordDecoder();
+        CommandSettings.of(Map.of("DELAYLINE_ID_INDEX", "off")).config().recordDecoder();
     var builder = new ResendRecordBuilder(TOPICS, new HeaderOverrides(Map.of(), Set.of()), decoder);
     SourceRecord copy = builder.build(letter, plan, OpsFixtures.NOON).getFirst();
     assertThat(decoder.decode(copy, OpsFixtures.NOON).delayId()).contains("a#1");

@@ -1,5 +1,7 @@
 package io.delayline.ops.query.overview;
 
+import io.delayline.ops.source.QueueDepth;
+
 import static io.delayline.ops.query.overview.ReplicaSamples.counter;
 import static io.delayline.ops.query.overview.ReplicaSamples.running;
 import static io.delayline.ops.query.overview.ReplicaSamples.unreachable;

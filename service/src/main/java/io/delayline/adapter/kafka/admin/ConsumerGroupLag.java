@@ -1,5 +1,6 @@
 package io.delayline.adapter.kafka.admin;
 
+
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaProblems;
@@ -36,41 +37,9 @@ public final class ConsumerGroupLag {
    */
   public record PartitionLag(
       String topic, int partition, OptionalLong committed, long begin, long stableEnd, long end) {
-    /** The part of {@link #lag} that no replica can read until a transaction ends. */
-    public long behindTransactions() {
-      return Math.min(lag(), end - stableEnd);
-    }
-
-    /** The part of {@link #lag} that the replicas can read. Only this shows that they are slow. */
-    public long readableLag() {
-      return lag() - behindTransactions();
-    }
-
     /** An upper bound on the number of unsettled records. */
     public long lag() {
       return Math.max(0, end - Math.max(begin, committed.orElse(begin)));
-    }
-  }
-
-  /**
-   * Returns the offsets of every partition of the topics.
-   *
-   * @param timeout the timeout of each request
-   * @throws ServiceUnavailableException if Kafka is unavailable or denies a request
-   */
-  public static List<PartitionLag> of(
-      KafkaSettings settings, String group, Collection<String> topics, Duration timeout) {
-    try (ClusterAdmin admin = new KafkaClientFactory(settings).admin(timeout)) {
-      List<TopicPartition> all = new ArrayList<>();
-      for (String topic : topics) {
-        int partitions = admin.partitionCount(topic);
-        for (int partition = 0; partition < partitions; partition++) {
-          all.add(new TopicPartition(topic, partition));
-        }
-      }
-      return of(all, admin, admin.committedOffsets(group));
-    } catch (KafkaException e) {
-      throw unavailable(settings, group, e);
     }
   }
 
@@ -115,29 +84,6 @@ public final class ConsumerGroupLag {
     } catch (GroupAuthorizationException | GroupIdNotFoundException e) {
       return false;
     }
-  }
-
-  /**
-   * Returns how far the group has committed each partition, including its read-ahead.
-   *
-   * @throws ServiceUnavailableException if Kafka is unavailable or denies the request
-   */
-  public static Map<TopicPartition, PartitionOffsets> committed(
-      KafkaSettings settings, ClusterAdmin admin, String group) {
-    try {
-      return admin.committedOffsets(group).entrySet().stream()
-          .collect(
-              Collectors.toMap(
-                  Map.Entry::getKey, commit -> ReadAheadMetadata.offsetsOf(commit.getValue())));
-    } catch (KafkaException e) {
-      throw unavailable(settings, group, e);
-    }
-  }
-
-  private static ServiceUnavailableException unavailable(
-      KafkaSettings settings, String group, KafkaException cause) {
-    return KafkaProblems.unavailable(
-        settings, "Reading the offsets of Kafka consumer group " + group, cause);
   }
 
   static List<PartitionLag> of(

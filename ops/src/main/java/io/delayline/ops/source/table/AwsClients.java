@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The AWS clients of a command. Each is created on first use. Thread-safe. */
-public final class AwsResources implements AutoCloseable {
+public final class AwsClients implements AutoCloseable {
   private final Config config;
   private final ClockSkewMonitor clock;
   private final MeterRegistry metrics = new SimpleMeterRegistry();
@@ -28,7 +28,7 @@ public final class AwsResources implements AutoCloseable {
   private final Lazy<SqsClients> sqs;
   private final Lazy<S3ObjectStore> objects;
 
-  public AwsResources(Config config) {
+  public AwsClients(Config config) {
     this.config = config;
     this.clock = config.newSkewMonitor();
     this.dynamo = new Lazy<>(() -> DynamoClients.create(clock, ConcurrentReads.MAX_READS));

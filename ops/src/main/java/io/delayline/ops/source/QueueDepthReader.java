@@ -1,4 +1,4 @@
-package io.delayline.ops.query.overview;
+package io.delayline.ops.source;
 
 import io.delayline.adapter.aws.sqs.SqsClients;
 import io.delayline.config.Config;
@@ -18,7 +18,7 @@ public final class QueueDepthReader implements AutoCloseable {
   private final Config config;
   private @Nullable SqsClients clients;
 
-  QueueDepthReader(Config config) {
+  public QueueDepthReader(Config config) {
     this.config = config;
   }
 
@@ -35,12 +35,12 @@ public final class QueueDepthReader implements AutoCloseable {
         .exceptionally(_ -> Optional.empty());
   }
 
-  QueueDepth readDelayQueue() {
+  public QueueDepth readDelayQueue() {
     return read(config.shortDelay().delayQueue());
   }
 
   /** Returns zeros if no burst queue is configured. */
-  QueueDepth readBurstQueue() {
+  public QueueDepth readBurstQueue() {
     return config.burst().queue().map(this::read).orElse(new QueueDepth(0, 0, 0));
   }
 

@@ -1,4 +1,4 @@
-package io.delayline.ops.query.overview;
+package io.delayline.ops.source;
 
 import io.delayline.adapter.aws.sqs.QueueAttributes;
 import io.delayline.adapter.aws.sqs.SqsClients;
@@ -15,13 +15,16 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
  * @param inFlight messages that were received but not yet deleted
  */
 public record QueueDepth(int delayed, int visible, int inFlight) {
+  /** Healthy replicas leave fewer bundles waiting. */
+  public static final int MAX_VISIBLE_BUNDLES = 1_000;
+
 
   /**
    * Returns how late deliveries may be, if the queue suggests that they are. Healthy replicas hold
    * more due bundles than they leave. SQS does not tell the age, so a large backlog may be old.
    */
-  Optional<Duration> lateness() {
-    if (visible > HealthEvaluator.MAX_VISIBLE_BUNDLES) {
+  public Optional<Duration> lateness() {
+    if (visible > MAX_VISIBLE_BUNDLES) {
       return Optional.of(Duration.ofHours(1));
     }
     return Optional.of(Duration.ZERO).filter(_ -> visible > 0 && visible >= inFlight);
