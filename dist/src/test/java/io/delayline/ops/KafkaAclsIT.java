@@ -1,8 +1,5 @@
 package io.delayline.ops;
 
-
-import io.delayline.ops.wiring.InstallationPorts;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.delayline.InProcess;
 import io.delayline.local.RelayProcess;
@@ -15,6 +12,7 @@ import io.delayline.ops.SecurityPage.Grant;
 import io.delayline.ops.cli.CommandNames;
 import io.delayline.ops.cli.DelaylineCli;
 import io.delayline.ops.fact.topic.TopicRetention;
+import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.testkit.ScaledTimes;
 import java.io.IOException;
 import java.net.URI;
@@ -364,7 +362,8 @@ class KafkaAclsIT {
 
   private void raiseRetention() throws Exception {
     try (InstallationPorts ports = portsOf("operator");
-        Admin admin = Admin.create(new HashMap<String, Object>(ports.cluster().settings().common()))) {
+        Admin admin =
+            Admin.create(new HashMap<String, Object>(ports.cluster().settings().common()))) {
       for (String name : List.of("delay.shop", "delay.shop.dlt")) {
         var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
         admin.describeConfigs(List.of(topic)).all().get(); // as kafka-configs.sh does
@@ -380,7 +379,8 @@ class KafkaAclsIT {
     var partition = new TopicPartition("delay.shop", 0);
     try (var producer = site.kafka().producer(Map.of("transactional.id", TRANSACTION));
         InstallationPorts ports = portsOf("reader");
-        Admin admin = Admin.create(new HashMap<String, Object>(ports.cluster().settings().common()))) {
+        Admin admin =
+            Admin.create(new HashMap<String, Object>(ports.cluster().settings().common()))) {
       producer.initTransactions();
       producer.beginTransaction();
       producer.send(new ProducerRecord<>(partition.topic(), 0, null, new byte[1])).get();

@@ -1,13 +1,12 @@
 package io.delayline.ops;
 
-import io.delayline.ops.wiring.InstallationPorts;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.delayline.feature.journal.JournalEntry.Settings;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.drill.Site;
+import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.testkit.PromotedSite;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +64,8 @@ class AbandonedDeploymentIT {
 
   private static boolean hasCommitted(InstallationPorts ports, String topic) {
     return ports.cluster().commits().entrySet().stream()
-        .anyMatch(each -> each.getKey().topic().equals(topic) && each.getValue().offsets().next() > 0);
+        .anyMatch(
+            each -> each.getKey().topic().equals(topic) && each.getValue().offsets().next() > 0);
   }
 
   private static void send(Site site, String target) throws Exception {

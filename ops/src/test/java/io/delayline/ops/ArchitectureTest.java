@@ -1,18 +1,19 @@
 package io.delayline.ops;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import java.util.stream.Stream;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import java.util.List;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
-import java.util.function.BiPredicate;
-
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
 /** Holds the layers of docs/ops-design.md. */
 class ArchitectureTest {
   private static final String ROOT = "io.delayline.ops.";
@@ -80,7 +81,8 @@ class ArchitectureTest {
     assertThat(
             uses((from, to) ->
                 to.getName().startsWith("org.apache.kafka.")
- && !isIn(from, "source", "action") && !from.getName().equals(ROOT + "console.MessageApi")))
+                    && !isIn(from, "source", "action")
+                    && !from.getName().equals(ROOT + "console.MessageApi")))
         .isEmpty();
   }
 

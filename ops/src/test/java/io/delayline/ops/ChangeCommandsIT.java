@@ -1,7 +1,5 @@
 package io.delayline.ops;
 
-import io.delayline.ops.wiring.InstallationPorts;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -21,6 +19,7 @@ import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.terminal.TerminalText;
 import io.delayline.ops.query.pending.DueHistogram;
 import io.delayline.ops.source.table.TableMaintenance;
+import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.ops.wiring.PendingWiring;
 import io.delayline.testkit.PromotedSite;
 import java.time.Duration;
@@ -190,7 +189,8 @@ class ChangeCommandsIT {
       assertThat(markers.stream().map(found -> found.marker().shard()).distinct())
           .as("none is a single marker")
           .allMatch(key ->
-              FixtureMarkers.read(ports.table().stores().markerStore(), MarkerRange.all(key)).isEmpty());
+              FixtureMarkers.read(ports.table().stores().markerStore(), MarkerRange.all(key))
+                  .isEmpty());
     }
     String message = indexed + " --id timeout-7";
     assertThat(cli.run(0, "find " + message)).contains("CANCELLED").doesNotContain("PARKED");
@@ -418,7 +418,9 @@ class ChangeCommandsIT {
   void backlogAndTheReplicaWarnOfACrowdedSecond() {
     long minute = BacklogMinute.hour(Instant.now().plus(Duration.ofDays(20)).getEpochSecond());
     try (var ports = InstallationPorts.open(site.environment())) {
-      ports.table().stores()
+      ports
+          .table()
+          .stores()
           .backlog()
           .add(
               List.of(

@@ -1,8 +1,5 @@
 package io.delayline.ops;
 
-import io.delayline.ops.wiring.InstallationPorts;
-import io.delayline.ops.source.Scan;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +11,9 @@ import io.delayline.ops.base.QueryJson;
 import io.delayline.ops.base.terminal.TerminalText;
 import io.delayline.ops.console.ConsoleOptions;
 import io.delayline.ops.console.ConsoleServer;
+import io.delayline.ops.source.Scan;
 import io.delayline.ops.wiring.ChangeWiring;
+import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.testkit.PromotedSite;
@@ -30,7 +29,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -127,12 +125,17 @@ class IdCommandsIT {
     await("find " + topic + " --id " + id + "#2", "that message is DELIVERED");
 
     List<String> headers = new ArrayList<>();
-    ports.cluster().forEach(Scan.of(topic),
-        record -> {
-          if (Arrays.equals(record.key(), id.getBytes(UTF_8))) {
-            record.headers().forEach(header -> headers.add(header.name() + "=" + header.text()));
-          }
-        });
+    ports
+        .cluster()
+        .forEach(
+            Scan.of(topic),
+            record -> {
+              if (Arrays.equals(record.key(), id.getBytes(UTF_8))) {
+                record
+                    .headers()
+                    .forEach(header -> headers.add(header.name() + "=" + header.text()));
+              }
+            });
     assertThat(headers).contains("delayed-attempt=2", "delayed-first-failure=no stock");
     assertThat(run(1, "cancel --due " + first, topic, id + "#2"))
         .contains("TOO LATE: The message was moved");
@@ -186,7 +189,9 @@ class IdCommandsIT {
   void findsAGeneratedIdAndSaysWhyItCannotBeCancelled() {
     var record = new ProducerRecord<byte[], byte[]>(indexed, new byte[0]);
     String id =
-        ports.cluster().produce(List.of(new DelayedRecordFactory(site.delayTopic()).delay(record, due)))
+        ports
+            .cluster()
+            .produce(List.of(new DelayedRecordFactory(site.delayTopic()).delay(record, due)))
             .getFirst()
             .origin()
             .toString();
@@ -396,8 +401,7 @@ class IdCommandsIT {
 
   private static RecordPosition cancelById(String id) {
     ChangeResult cancel =
-        ChangeWiring.service(ports, Duration.ofMinutes(1), _ -> {})
-            .cancel(indexed, id, null);
+        ChangeWiring.service(ports, Duration.ofMinutes(1), _ -> {}).cancel(indexed, id, null);
     return positionOf(Objects.requireNonNull(cancel.request()));
   }
 
@@ -422,7 +426,9 @@ class IdCommandsIT {
   private static Instant park(String topic, String id, String... headers) {
     RecordOrigin origin = send(topic, id, headers);
     await("find " + origin, "PARKED");
-    return ports.readSettings().decode(ports.cluster().read(origin).orElseThrow())
+    return ports
+        .readSettings()
+        .decode(ports.cluster().read(origin).orElseThrow())
         .messageToDeliver()
         .orElseThrow()
         .due();

@@ -1,12 +1,11 @@
 package io.delayline.ops;
 
-import io.delayline.ops.wiring.InstallationPorts;
-
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.config.Config;
 import io.delayline.ops.action.smoke.SmokeRunner;
+import io.delayline.ops.wiring.InstallationPorts;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

@@ -1,9 +1,7 @@
 package io.delayline.ops;
 
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.config.Config;
@@ -21,10 +19,8 @@ import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.relay.headers.RecordDecoder;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Sample messages, bundles and dead letters. */

@@ -1,7 +1,5 @@
 package io.delayline.ops;
 
-import io.delayline.ops.wiring.InstallationPorts;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +9,7 @@ import io.delayline.local.drill.Site;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.fact.deadletter.RejectedRecord;
+import io.delayline.ops.wiring.InstallationPorts;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

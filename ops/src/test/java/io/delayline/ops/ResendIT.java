@@ -1,10 +1,5 @@
 package io.delayline.ops;
 
-import io.delayline.ops.wiring.SeriesWiring;
-
-import io.delayline.ops.wiring.InstallationPorts;
-import io.delayline.ops.fact.withdrawal.Withdrawals;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,8 +17,11 @@ import io.delayline.ops.action.resend.HeaderOverrides;
 import io.delayline.ops.action.resend.ResendResult;
 import io.delayline.ops.fact.deadletter.DeadLetterFilter;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.wiring.ChangeWiring;
 import io.delayline.ops.wiring.DeadLetterWiring;
+import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.ops.wiring.SeriesWiring;
 import io.delayline.testkit.PromotedSite;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -192,8 +190,9 @@ class ResendIT {
         .atMost(TIMEOUT)
         .untilAsserted(() ->
             assertThat(SeriesWiring.ids(ports).latest(key))
-                .filteredOn(
-                    message -> !Withdrawals.forFew(ports.table(), ports.wall()).isCancelled(message) && daysAhead(message) > 0)
+                .filteredOn(message ->
+                    !Withdrawals.forFew(ports.table(), ports.wall()).isCancelled(message)
+                        && daysAhead(message) > 0)
                 .map(ResendIT::daysAhead)
                 .containsExactlyInAnyOrder(days));
   }

@@ -1,7 +1,5 @@
 package io.delayline.ops;
 
-import io.delayline.ops.wiring.InstallationPorts;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +10,7 @@ import io.delayline.local.drill.Counters;
 import io.delayline.local.drill.Site;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.runtime.MeterNames;
 import io.delayline.testkit.PromotedSite;
 import java.io.UncheckedIOException;
@@ -143,7 +142,8 @@ class TierCommandsIT {
     try (var ports = InstallationPorts.open(settings)) {
       return Awaitility.await()
           .atMost(TIMEOUT)
-          .until(() -> ports.cluster().read(new RecordOrigin(target, 0, offset)), Optional::isPresent)
+          .until(
+              () -> ports.cluster().read(new RecordOrigin(target, 0, offset)), Optional::isPresent)
           .orElseThrow();
     }
   }

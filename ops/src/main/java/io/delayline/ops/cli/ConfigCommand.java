@@ -1,6 +1,5 @@
 package io.delayline.ops.cli;
 
-
 import io.delayline.model.PrintableText;
 import io.delayline.ops.cli.EffectiveSettings.Setting;
 import io.delayline.runtime.ConfigurationException;

@@ -1,6 +1,5 @@
 package io.delayline.ops.cli;
 
-
 import static io.delayline.ops.base.EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS;
 
 import io.delayline.adapter.kafka.KafkaSettings;

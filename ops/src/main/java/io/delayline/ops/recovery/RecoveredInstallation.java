@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Set;
 import java.util.function.Function;
-import org.apache.kafka.common.errors.InterruptException;
 
 /**
  * The damage that the replicas' own checks have found, and that a recovery ends. The table must

@@ -18,7 +18,6 @@ public record QueueDepth(int delayed, int visible, int inFlight) {
   /** Healthy replicas leave fewer bundles waiting. */
   public static final int MAX_VISIBLE_BUNDLES = 1_000;
 
-
   /**
    * Returns how late deliveries may be, if the queue suggests that they are. Healthy replicas hold
    * more due bundles than they leave. SQS does not tell the age, so a large backlog may be old.

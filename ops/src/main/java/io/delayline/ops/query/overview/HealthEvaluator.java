@@ -1,7 +1,5 @@
 package io.delayline.ops.query.overview;
 
-import io.delayline.ops.source.QueueDepth;
-
 import static io.delayline.ops.query.overview.HealthVerdict.Level.CHECKING;
 import static io.delayline.ops.query.overview.HealthVerdict.Level.CRITICAL;
 import static io.delayline.ops.query.overview.HealthVerdict.Level.HEALTHY;
@@ -10,6 +8,7 @@ import static io.delayline.ops.query.overview.HealthVerdict.Level.WARNING;
 import io.delayline.feature.requests.progress.WaitProblems;
 import io.delayline.ops.query.overview.HealthVerdict.Level;
 import io.delayline.ops.query.overview.HealthVerdict.Reason;
+import io.delayline.ops.source.QueueDepth;
 import io.delayline.runtime.MeterNames;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,5 @@
 package io.delayline.ops.query.overview;
 
-import io.delayline.ops.source.QueueDepthReader;
-import io.delayline.ops.source.QueueDepth;
-
 import io.delayline.config.Config;
 import io.delayline.ops.fact.stored.PromotionProgress;
 import io.delayline.ops.query.pending.BacklogQuery;
@@ -10,6 +7,8 @@ import io.delayline.ops.query.pending.BacklogReport;
 import io.delayline.ops.query.pending.OverdueMessages;
 import io.delayline.ops.query.pending.PendingCounter;
 import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.QueueDepth;
+import io.delayline.ops.source.QueueDepthReader;
 import io.delayline.ops.source.Replicas;
 import io.delayline.ops.source.table.Table;
 import java.time.Duration;

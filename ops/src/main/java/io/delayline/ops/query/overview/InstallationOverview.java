@@ -1,8 +1,7 @@
 package io.delayline.ops.query.overview;
 
-import io.delayline.ops.source.QueueDepth;
-
 import io.delayline.feature.backlog.BacklogSummary;
+import io.delayline.ops.source.QueueDepth;
 import io.delayline.runtime.AwsPrices;
 import io.delayline.runtime.MeterNames;
 import io.delayline.telemetry.CostBreakdown;

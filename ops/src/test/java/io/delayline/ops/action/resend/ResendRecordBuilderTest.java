@@ -1,7 +1,5 @@
 package io.delayline.ops.action.resend;
 
-import io.delayline.ops.fact.settings.CommandSettings;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -21,6 +19,7 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.OpsFixtures;
+import io.delayline.ops.fact.settings.CommandSettings;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.delivery.OutgoingHeaders;
 import io.delayline.relay.headers.RecordDecoder;

@@ -1,7 +1,5 @@
 package io.delayline.ops.query.overview;
 
-import io.delayline.ops.source.QueueDepth;
-
 import static io.delayline.ops.query.overview.ReplicaSamples.counter;
 import static io.delayline.ops.query.overview.ReplicaSamples.running;
 import static io.delayline.ops.query.overview.ReplicaSamples.unreachable;
@@ -10,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.progress.WaitProblems;
 import io.delayline.ops.query.overview.HealthVerdict.Level;
+import io.delayline.ops.source.QueueDepth;
 import io.delayline.runtime.MeterNames;
 import java.nio.file.Path;
 import java.time.Duration;
