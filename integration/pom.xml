@@ -27,11 +27,6 @@
     </dependency>
     <dependency>
       <groupId>io.delayline</groupId>
-      <artifactId>delayline-ops</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.delayline</groupId>
       <artifactId>delayline-testkit</artifactId>
       <scope>test</scope>
     </dependency>

@@ -19,7 +19,7 @@ import java.util.Optional;
  * <p>Opening a resource throws {@link io.delayline.runtime.ConfigurationException} if retrying
  * cannot help, and {@link io.delayline.model.ServiceUnavailableException} otherwise.
  */
-public record AwsResources(
+record AwsResources(
     SqsClients sqs,
     DynamoClients dynamo,
     Optional<S3ObjectStore> s3,
@@ -33,7 +33,7 @@ public record AwsResources(
   private static final int MAX_CONNECTIONS = 448;
 
   /** Builds the clients without calling SQS or DynamoDB. */
-  public static AwsResources create(ClockSkewMonitor clock, Config config, MeterRegistry registry) {
+  static AwsResources create(ClockSkewMonitor clock, Config config, MeterRegistry registry) {
     int queues = config.burst().queue().isPresent() ? 2 : 1;
     return new AwsResources(
         SqsClients.create(
@@ -44,25 +44,25 @@ public record AwsResources(
         registry);
   }
 
-  public SqsDelayQueue delayQueue() {
+  SqsDelayQueue delayQueue() {
     return SqsDelayQueue.open(sqs, config.shortDelay().delayQueue(), registry);
   }
 
   /** Call it only if a burst queue is configured. */
-  public SqsDelayQueue burstQueue() {
+  SqsDelayQueue burstQueue() {
     return SqsDelayQueue.open(sqs, config.burst().queue().orElseThrow(), registry);
   }
 
-  public SqsTickQueue tickQueue() {
+  SqsTickQueue tickQueue() {
     return SqsTickQueue.open(sqs, config.parking().tickQueue(), registry);
   }
 
   /** The bucket is not probed, because a replica must start during an S3 outage. */
-  public ObjectStore objects() {
+  ObjectStore objects() {
     return s3.isPresent() ? s3.get() : ObjectStore.NONE;
   }
 
-  public DynamoStores table() {
+  DynamoStores table() {
     return DynamoStores.open(dynamo, config.parking().table(), registry);
   }
 

@@ -32,9 +32,6 @@ public record KafkaAdapters(
     Optional<RecordSender> events,
     KafkaTopicMetadata topics,
     ClusterPin cluster) {
-  /** The timeout of each Kafka admin request at startup. */
-  public static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
-
   /** Dead letters are rare, so their producer gets the delivery buffer size divided by this. */
   private static final int DEAD_LETTER_SHARE = 4;
 
@@ -122,7 +119,7 @@ public record KafkaAdapters(
   }
 
   /** Where the producers' timestamps were chosen, only cancels and retries suffer from them. */
-  public static List<String> createTimeWarnings(Config config, TopicValidator topics) {
+  static List<String> createTimeWarnings(Config config, TopicValidator topics) {
     return config.cancellation().mode() == Config.CancelMode.OFF
             && config.rules().retries().isEmpty()
         ? List.of()
@@ -136,7 +133,7 @@ public record KafkaAdapters(
    *
    * @throws io.delayline.runtime.ConfigurationException if a client rejects its settings
    */
-  public static void validateSettings(Config config) {
+  static void validateSettings(Config config) {
     ClientSettingsValidator.validate(
         settings(config), config.topics().groupId(), config.kafka().deliveryTimeout());
   }

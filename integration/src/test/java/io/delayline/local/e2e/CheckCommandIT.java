@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** {@code check} reports missing resources and permissions; {@code setup} creates topics. */
+/** {@code --check} reports missing resources and permissions; {@code --setup} creates topics. */
 @ExtendWith(SharedWorldExtension.class)
 @ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ)
 class CheckCommandIT {
@@ -45,9 +45,10 @@ class CheckCommandIT {
     site.close();
   }
 
+  /** The one case that starts the jar. */
   @Test
   void passesWhenAllResourcesExist() {
-    RelayCommandResult check = RelayCommandResult.command(site.environment(), "check");
+    RelayCommandResult check = RelayCommandResult.run(site.environment(), "--check");
 
     assertThat(check.exit()).as(check.toString()).isZero();
     assertThat(check.out())
@@ -76,7 +77,7 @@ class CheckCommandIT {
         environment.putAll(proxy.environment());
       }
 
-      RelayCommandResult check = RelayCommandResult.command(environment, "check");
+      RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
 
       assertThat(check.exit()).as(check.toString()).isZero();
       assertThat(failed).contains("GetQueueAttributes", "DescribeTable", "Query");
@@ -88,7 +89,7 @@ class CheckCommandIT {
     Map<String, String> environment = site.environment();
     environment.put("DELAYLINE_PRODUCER_LINGERMS", "5");
 
-    RelayCommandResult check = RelayCommandResult.command(environment, "check");
+    RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
 
     assertThat(check.exit()).as(check.toString()).isZero();
     assertThat(check.out())
@@ -167,7 +168,7 @@ class CheckCommandIT {
       while (!missing.isEmpty()) {
         sqs.fault(Faults.denied(Set.copyOf(missing)));
         dynamo.fault(Faults.denied(Set.copyOf(missing)));
-        RelayCommandResult check = RelayCommandResult.command(environment, "check");
+        RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
 
         assertThat(check.exit()).as(check.toString()).isEqualTo(1);
         assertThat(
@@ -180,7 +181,7 @@ class CheckCommandIT {
       // A role that was made for an earlier release must keep working.
       sqs.fault(Faults.denied(optional));
       dynamo.fault(Faults.denied(optional));
-      RelayCommandResult check = RelayCommandResult.command(environment, "check");
+      RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
       assertThat(check.out()).contains("warning  Cannot check", "Grant sqs:ListQueueTags");
       assertThat(check.out()).contains("warning  The IAM action dynamodb:PartiQLSelect ");
       assertThat(check.exit()).as(check.toString()).isZero();
@@ -200,14 +201,14 @@ class CheckCommandIT {
     Map<String, String> environment = site.environment();
     environment.put("DELAYLINE_TOPIC", "check-new");
 
-    RelayCommandResult setup = RelayCommandResult.command(environment, "setup");
-    RelayCommandResult again = RelayCommandResult.command(environment, "setup");
+    RelayCommandResult setup = InProcessRelayCli.execute(environment, "--setup");
+    RelayCommandResult again = InProcessRelayCli.execute(environment, "--setup");
 
     assertThat(setup.exit()).as(setup.toString()).isZero();
     assertThat(again.exit()).as("a second time: %s", again).isZero();
     assertThat(partitions("check-new")).isEqualTo(64);
     assertThat(partitions("check-new.dlt")).isPositive();
-    RelayCommandResult check = RelayCommandResult.command(environment, "check");
+    RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
     assertThat(check.exit()).as(check.toString()).isZero();
   }
 
@@ -223,7 +224,7 @@ class CheckCommandIT {
     Map<String, String> environment = site.environment();
     environment.putAll(changes);
 
-    RelayCommandResult check = RelayCommandResult.command(environment, "check");
+    RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
 
     assertThat(check.exit()).as(check.toString()).isEqualTo(1);
     assertThat(check.out() + check.err()).contains(name).doesNotContain("\tat ");

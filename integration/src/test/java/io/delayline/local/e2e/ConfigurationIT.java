@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.local.Ports;
 import io.delayline.local.emulator.SqsEmulator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
@@ -43,11 +42,8 @@ class ConfigurationIT {
     environment.put(key, value);
 
     String error = errorLine(environment);
-    for (String command : List.of("check", "setup")) {
-      RelayCommandResult result = RelayCommandResult.command(environment, command);
-      assertThat(result.exit()).as(result.toString()).isEqualTo(1);
-      assertThat(result.err().strip()).isEqualTo(error);
-    }
+    assertThat(errorLine(environment, "--check")).isEqualTo(error);
+    assertThat(errorLine(environment, "--setup")).isEqualTo(error);
   }
 
   @Test
@@ -67,8 +63,8 @@ class ConfigurationIT {
   }
 
   /** Asserts exit code 1 and returns the single line of standard error. */
-  private static String errorLine(Map<String, String> environment) {
-    RelayCommandResult run = RelayCommandResult.run(environment);
+  private static String errorLine(Map<String, String> environment, String... arguments) {
+    RelayCommandResult run = RelayCommandResult.run(environment, arguments);
     assertThat(run.exit()).as(run.toString()).isEqualTo(1);
     assertThat(run.err().strip().lines()).as("standard error").hasSize(1);
     return run.err().strip();
@@ -83,7 +79,6 @@ class ConfigurationIT {
     environment.put("DELAYLINE_HTTP_PORT", String.valueOf(Ports.free()));
     environment.put("AWS_REGION", SqsEmulator.REGION);
     environment.put("AWS_ENDPOINT_URL_SQS", "http://" + Ports.HOST + ":" + Ports.free());
-    environment.put("AWS_ENDPOINT_URL_DYNAMODB", "http://" + Ports.HOST + ":" + Ports.free());
     environment.put("AWS_ACCESS_KEY_ID", "local");
     environment.put("AWS_SECRET_ACCESS_KEY", "local");
     return environment;

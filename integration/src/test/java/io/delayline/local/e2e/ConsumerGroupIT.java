@@ -50,7 +50,7 @@ class ConsumerGroupIT {
 
       Map<String, String> renamed = site.environment();
       renamed.put("DELAYLINE_GROUP_ID", "\"renamed\"");
-      assertThat(RelayCommandResult.command(renamed, "check").out())
+      assertThat(RelayCommandResult.run(renamed, "--check").out())
           .contains("PROBLEM  The table 'quoted-table' belongs to the consumer group 'quoted'");
     }
   }

@@ -142,7 +142,7 @@ class CorruptCheckpointIT {
   }
 
   private static void assertShardIncreaseRejected(Site site, String why) {
-    RelayCommandResult raise = relay(site, "shards", "8");
+    RelayCommandResult raise = relay(site, "--shards", "8");
     assertThat(raise.exit()).as(raise.toString()).isEqualTo(1);
     assertThat(raise.err()).contains(why).doesNotContain("no replica");
   }
@@ -152,7 +152,7 @@ class CorruptCheckpointIT {
     void send(int records, int withinMillis);
   }
 
-  /** Asserts that {@code check} prints exactly one problem, containing all these parts. */
+  /** Asserts that {@code --check} prints exactly one problem, containing all these parts. */
   private static void assertCheckReports(Site site, String... parts) {
     RelayCommandResult check = check(site);
     assertThat(check.exit()).as(check.toString()).isEqualTo(1);
@@ -163,13 +163,13 @@ class CorruptCheckpointIT {
   }
 
   private static RelayCommandResult check(Site site) {
-    return relay(site, "check");
+    return relay(site, "--check");
   }
 
   private static RelayCommandResult relay(Site site, String... arguments) {
     Map<String, String> environment = new HashMap<>(site.environment());
     environment.putAll(ScaledTimes.EIGHT_SECONDS);
-    return RelayCommandResult.command(environment, arguments);
+    return RelayCommandResult.run(environment, arguments);
   }
 
   private static AttributeValue second(long second) {

@@ -92,7 +92,7 @@ class KafkaSecurityIT {
     environment.putAll(cluster.environment("wrong"));
     RelayProcess rejected = site.start(environment);
     var checking =
-        CompletableFuture.supplyAsync(() -> RelayCommandResult.command(environment, "check"));
+        CompletableFuture.supplyAsync(() -> RelayCommandResult.run(environment, "--check"));
 
     Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !rejected.isAlive());
     assertThat(rejected.stop()).isEqualTo(1);

@@ -1,21 +1,16 @@
 package io.delayline.local.e2e;
 
-import io.delayline.InProcess;
 import io.delayline.local.Timing;
 import io.delayline.local.process.RelayJar;
 import io.delayline.local.process.RelayProcessBuilder;
-import io.delayline.ops.cli.DelaylineCli;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
-/** The exit code, standard output and standard error of the relay's jar or of a command. */
+/** The exit code, standard output and standard error of a one-shot command of the relay's jar. */
 record RelayCommandResult(int exit, String out, String err) {
   private static final long TIMEOUT_SECONDS = Timing.TIMEOUT.toSeconds();
 
@@ -30,30 +25,6 @@ record RelayCommandResult(int exit, String out, String err) {
       } finally {
         Files.delete(out);
         Files.delete(err);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Runs a subcommand of {@code delayline} in this JVM, with this configuration. */
-  static RelayCommandResult command(Map<String, String> environment, String... arguments) {
-    var settings = new Properties();
-    settings.putAll(environment);
-    settings.keySet().removeIf(name -> !name.toString().startsWith("DELAYLINE_"));
-    try {
-      Path file = Files.createTempFile("delayline", ".properties");
-      try {
-        try (Writer writer = Files.newBufferedWriter(file)) {
-          settings.store(writer, null);
-        }
-        String[] words =
-            Stream.concat(Stream.of(arguments), Stream.of("--config=" + file))
-                .toArray(String[]::new);
-        InProcess.Result result = InProcess.run(environment, () -> DelaylineCli.execute(words));
-        return new RelayCommandResult(result.exitCode(), result.out(), result.err());
-      } finally {
-        Files.delete(file);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

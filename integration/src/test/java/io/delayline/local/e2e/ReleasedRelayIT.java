@@ -69,16 +69,7 @@ class ReleasedRelayIT {
       entries.add("main class " + jar.getManifest().getMainAttributes().getValue("Main-Class"));
     }
 
-    Released.assertStillOffered(
-        "interface/jar.txt",
-        entries,
-        "--check",
-        "--setup",
-        "--shards=",
-        "--partitions=",
-        "--dead-letter-partitions=",
-        "--replication=",
-        "--topic-config=");
+    Released.assertStillOffered("interface/jar.txt", entries);
   }
 
   @Test

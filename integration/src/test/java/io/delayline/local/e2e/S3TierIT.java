@@ -89,10 +89,10 @@ class S3TierIT {
   private static void assertCheckCoversTheBucket(
       Map<String, String> environment, Map<String, String> settings) {
     environment.putAll(settings);
-    assertThat(RelayCommandResult.command(environment, "check").out())
+    assertThat(RelayCommandResult.run(environment, "--check").out())
         .contains("bucket tier", "Add a lifecycle rule");
     environment.put("DELAYLINE_S3_BUCKET", "misspelled");
-    RelayCommandResult wrong = RelayCommandResult.command(environment, "check");
+    RelayCommandResult wrong = RelayCommandResult.run(environment, "--check");
     assertThat(wrong.out()).contains("There is no bucket 'misspelled'");
     assertThat(wrong.exit()).isOne();
   }

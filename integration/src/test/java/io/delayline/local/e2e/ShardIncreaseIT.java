@@ -123,6 +123,6 @@ class ShardIncreaseIT {
   private static RelayCommandResult raise(Site site, int shards) {
     Map<String, String> environment = new HashMap<>(site.environment());
     environment.putAll(ScaledTimes.EIGHT_SECONDS);
-    return RelayCommandResult.command(environment, "shards", String.valueOf(shards));
+    return RelayCommandResult.run(environment, "--shards", String.valueOf(shards));
   }
 }

@@ -97,7 +97,7 @@ class SharedResourcesIT {
   }
 
   private static void assertCheck(Map<String, String> settings, int exitCode, String text) {
-    RelayCommandResult result = RelayCommandResult.command(settings, "check");
+    RelayCommandResult result = InProcessRelayCli.execute(settings, "--check");
     assertThat(result.out()).contains(text).doesNotContain("Cannot check");
     assertThat(result.exit()).as(result.out()).isEqualTo(exitCode);
   }

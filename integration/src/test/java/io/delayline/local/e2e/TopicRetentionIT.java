@@ -117,16 +117,16 @@ class TopicRetentionIT {
   }
 
   private static void setup(Map<String, String> settings, String... more) {
-    var arguments = Stream.of("setup", "--partitions=1", "--dead-letter-partitions=1");
+    var arguments = Stream.of("--setup", "--partitions=1", "--dead-letter-partitions=1");
     RelayCommandResult setup =
-        RelayCommandResult.command(
+        InProcessRelayCli.execute(
             settings, Stream.concat(arguments, Stream.of(more)).toArray(String[]::new));
     assertThat(setup.exit()).as(setup.toString()).isZero();
     assertThat(setup.out()).doesNotContain("warning");
   }
 
   private static String check(Map<String, String> settings) {
-    RelayCommandResult check = RelayCommandResult.command(settings, "check");
+    RelayCommandResult check = InProcessRelayCli.execute(settings, "--check");
     assertThat(check.exit()).as(check.toString()).isZero();
     return check.out();
   }

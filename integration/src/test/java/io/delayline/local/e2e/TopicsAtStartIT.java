@@ -176,13 +176,13 @@ class TopicsAtStartIT {
 
   private static void setup(Map<String, String> settings) {
     RelayCommandResult setup =
-        RelayCommandResult.command(
-            settings, "setup", "--partitions=1", "--dead-letter-partitions=1");
+        InProcessRelayCli.execute(
+            settings, "--setup", "--partitions=1", "--dead-letter-partitions=1");
     assertThat(setup.exit()).as(setup.toString()).isZero();
   }
 
   private static String check(Map<String, String> settings, int exitCode) {
-    RelayCommandResult check = RelayCommandResult.command(settings, "check");
+    RelayCommandResult check = InProcessRelayCli.execute(settings, "--check");
     assertThat(check.exit()).as(check.toString()).isEqualTo(exitCode);
     return check.out();
   }

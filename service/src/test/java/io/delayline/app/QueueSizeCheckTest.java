@@ -1,4 +1,4 @@
-package io.delayline.ops.action.check;
+package io.delayline.app;
 
 import static io.delayline.codec.SampleMessages.NOON;
 import static org.assertj.core.api.Assertions.assertThat;

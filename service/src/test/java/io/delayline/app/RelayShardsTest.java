@@ -1,5 +1,6 @@
-package io.delayline.ops.action.setup;
+package io.delayline.app;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -11,12 +12,15 @@ import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.ConfigurationException;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The output of {@code delayline shards}. */
-class ShardIncreaseTest {
+/** The output of {@code --shards}. */
+class RelayShardsTest {
   private final TestTable table = new TestTable();
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
   @BeforeEach
   void fourShards() {
@@ -28,8 +32,12 @@ class ShardIncreaseTest {
 
   @Test
   void raisesTheCountIdempotently() {
-    assertThat(raise(table, 16)).isEqualTo("The table delayline has 16 shards now, up from 4.");
-    assertThat(raise(table, 16)).isEqualTo("The table delayline has 16 shards already.");
+    assertThat(raise(table, 16)).isZero();
+    assertThat(raise(table, 16)).isZero();
+    assertThat(out.toString(UTF_8).lines())
+        .containsExactly(
+            "The table delayline has 16 shards now, up from 4.",
+            "The table delayline has 16 shards already.");
   }
 
   @Test
@@ -57,7 +65,8 @@ class ShardIncreaseTest {
     assertThatThrownBy(() -> raise(table, 8))
         .isInstanceOf(ConfigurationException.class)
         .hasMessageEndingWith("; run the command again to complete the change.");
-    assertThat(raise(table, 8)).isEqualTo("The table delayline has 8 shards now, up from 4.");
+    assertThat(raise(table, 8)).isZero();
+    assertThat(out.toString(UTF_8)).startsWith("The table delayline has 8 shards now, up from 4.");
   }
 
   @Test
@@ -98,7 +107,8 @@ class ShardIncreaseTest {
         .endsWith(".");
   }
 
-  private static String raise(TestTable at, int shards) {
-    return ShardIncrease.run(at.checkpoints(), "delayline", shards);
+  private int raise(TestTable at, int shards) {
+    return RelayCommands.shards(
+        at.checkpoints(), "delayline", shards, new PrintStream(out, true, UTF_8));
   }
 }

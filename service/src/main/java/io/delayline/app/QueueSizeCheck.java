@@ -1,6 +1,5 @@
-package io.delayline.ops.action.check;
+package io.delayline.app;
 
-import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.feature.journal.JournalEntry.QueueSettings;
 import io.delayline.feature.journal.JournalStore;
@@ -46,7 +45,7 @@ record QueueSizeCheck(String queue, int messageBytes) {
   }
 
   private Optional<DelayedMessage> firstOversized(SeriesStore series) {
-    var packer = new BundlePacker(new BundleCodec(), messageBytes);
+    var packer = new BundlePacker(StorageFactory.CODEC, messageBytes);
     List<IndexEntry> page = series.list(Optional.empty(), Optional.empty(), PAGE_SIZE);
     while (!page.isEmpty()) {
       for (IndexEntry entry : page) {

@@ -1,4 +1,4 @@
-package io.delayline.ops.action.check;
+package io.delayline.app;
 
 import io.delayline.feature.installation.Findings;
 import io.delayline.model.PrintableText;

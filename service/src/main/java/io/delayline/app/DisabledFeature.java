@@ -1,4 +1,4 @@
-package io.delayline.ops.action.check;
+package io.delayline.app;
 
 import io.delayline.config.Config;
 import java.util.ArrayList;

@@ -1,8 +1,7 @@
-package io.delayline.ops.action.check;
+package io.delayline.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.app.ReplicaFixture;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
