@@ -2,13 +2,12 @@ package io.delayline.ops.recovery.context;
 
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.model.ObjectRange;
-import io.delayline.ops.source.table.BulkRetrier;
 import io.delayline.runtime.CallPurpose;
 import java.util.Optional;
 
 /**
  * Reports the objects of a deleted bucket as missing, so that a plan can be made before the bucket
- * is created again. Only reads are retried, because a failed write falls back to the table.
+ * is created again.
  */
 public record RecoveryBucket(ObjectStore store, Optional<String> deleted) implements ObjectStore {
 
@@ -21,6 +20,6 @@ public record RecoveryBucket(ObjectStore store, Optional<String> deleted) implem
   public Optional<byte[]> read(ObjectRange range, CallPurpose purpose) {
     return deleted.equals(Optional.of(range.bucket()))
         ? Optional.empty()
-        : BulkRetrier.SHARED.get(() -> store.read(range, purpose));
+        : store.read(range, purpose);
   }
 }
