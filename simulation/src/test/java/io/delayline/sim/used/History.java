@@ -175,6 +175,7 @@ final class History {
   private void planStories() {
     tell(Story.PLAIN, AUDIT, 1, 10); // ages out
     tell(Story.PLAIN, AUDIT, 100, 120);
+    tell(Story.MOVE, CLOSED, 2, 12);
     for (int inspection : INSPECTIONS) {
       tell(Story.CANCEL, ORDERS, inspection - 60, inspection - 40);
       tell(Story.WITHOUT_ID, ORDERS, inspection - 10, inspection + 20);

@@ -43,7 +43,10 @@ enum KnownFault {
   SKIP_IS_A_BAD_LINE,
 
   /** {@code find} calls a delivered message queued once it has aged out of its target. */
-  AGED_OUT_COUNTS_AS_QUEUED;
+  AGED_OUT_COUNTS_AS_QUEUED,
+
+  /** {@code find --due} calls a moved message rejected if its replacement by a delay was. */
+  MOVED_COUNTS_AS_REJECTED;
 
   private static final Set<Question> FINDS =
       EnumSet.of(Question.FIND_BY_ID, Question.FIND_BY_DUE_TIME, Question.FIND_BY_POSITION);
@@ -92,6 +95,7 @@ enum KnownFault {
                       Question.SEND_EXPORT,
                       "The id %s is on line ".formatted(PrintableText.quoted(each.id()))));
       case AGED_OUT_COUNTS_AS_QUEUED -> isAgedOutDelivery(found);
+      case MOVED_COUNTS_AS_REJECTED -> isRejectedReplacement(found, history);
     };
   }
 
@@ -123,6 +127,17 @@ enum KnownFault {
             Question.EXPORT, "The topic audit does not show which overdue messages have arrived")
         && answer.subject().stream().anyMatch(each -> History.hasAgedOut(each, answer.at()))
         && withdrawnAndDue(answer, 0).anyMatch(each -> each.target().equals(History.AUDIT));
+  }
+
+  private static boolean isRejectedReplacement(Disagreement found, History history) {
+    Answer answer = found.answer();
+    PlannedMessage moved = answer.subject().getFirst();
+    return answer.question() == Question.FIND_BY_DUE_TIME
+        && found.missing().equals(List.of(moved.name() + " MOVED"))
+        && found.surplus().equals(List.of(moved.name() + " REJECTED"))
+        && history.messages().stream()
+            .filter(each -> each.id().equals(moved.id()))
+            .anyMatch(each -> each.fateAt(answer.at()) == Fate.REJECTED);
   }
 
   private static boolean isAgedOutDelivery(Disagreement found) {
