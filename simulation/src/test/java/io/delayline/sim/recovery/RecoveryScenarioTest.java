@@ -2,6 +2,7 @@ package io.delayline.sim.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.adapter.aws.dynamodb.TableCall;
@@ -501,6 +502,10 @@ class RecoveryScenarioTest extends IncidentTestBase {
     incident.heapBytes = (128 << 20) + 100_000; // enough, but for the pages of the scan
     incident.onCall = call -> assertThat(call).doesNotEndWith("scan");
 
-    assertThatThrownBy(incident::run).hasMessageContaining("about 200 records needs a heap of");
+    Throwable refusal = catchThrowable(incident::run);
+
+    // The 100 messages wait in the table. The commit markers in the delay topic count as records.
+    long offsets = s.env().topics().partitions().stream().mapToLong(s.env().topics()::end).sum();
+    assertThat(refusal).hasMessageContaining("about %d records needs a heap of", 100 + offsets);
   }
 }
