@@ -30,6 +30,9 @@ record InProcessCli(Map<String, String> environment) {
   private static final int ATTEMPTS = 3;
   private static final Pattern TIMED_OUT = Pattern.compile("(?m)^The .* is unavailable: .*timeout");
 
+  /** A command prints such a line only if it takes over 2 s, which depends on the machine. */
+  private static final Pattern PROGRESS = Pattern.compile("(?m)^.* … \\d+ s\\n");
+
   static {
     // A client that is built outside a command must not reach AWS either.
     ConfigSources.configureAwsSdk(
@@ -51,9 +54,9 @@ record InProcessCli(Map<String, String> environment) {
     return new ScriptResult(result.exitCode(), result.output());
   }
 
-  /** Asserts the exit code, and returns standard output and standard error. */
+  /** Asserts the exit code, and returns standard output and standard error without the progress. */
   String run(int exitCode, String arguments) {
-    return execute(exitCode, arguments).output();
+    return PROGRESS.matcher(execute(exitCode, arguments).output()).replaceAll("");
   }
 
   /** Adds {@code --json}, asserts success, and parses standard output. */
