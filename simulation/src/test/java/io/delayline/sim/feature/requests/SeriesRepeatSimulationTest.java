@@ -260,9 +260,10 @@ class SeriesRepeatSimulationTest {
     return s.env().series().requests().getFirst();
   }
 
+  /** With a new timestamp, the stop is a new one, which need not stop what is due within 3 s. */
   @ParameterizedTest
   @CsvSource({
-    "false, false, 129", "false, true, 129", "true, false, 129", "true, true, 129",
+    "false, false, 124", "false, true, 129", "true, false, 124", "true, true, 129",
     "false, false, 140", "false, true, 140", "true, false, 140", "true, true, 140"
   })
   void aRepeatedDefinitionAndStopReviveNothing(boolean hasStart, boolean keepsTimestamps, int at) {
