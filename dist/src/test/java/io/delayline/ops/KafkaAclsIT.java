@@ -9,10 +9,12 @@ import io.delayline.local.drill.Site;
 import io.delayline.ops.AuthorizingBroker.Access;
 import io.delayline.ops.BashRunner.ScriptResult;
 import io.delayline.ops.SecurityPage.Grant;
+import io.delayline.ops.base.Deadline;
 import io.delayline.ops.cli.CommandNames;
 import io.delayline.ops.cli.DelaylineCli;
 import io.delayline.ops.fact.topic.TopicRetention;
 import io.delayline.ops.wiring.InstallationPorts;
+import io.delayline.order.WriteOrder;
 import io.delayline.testkit.ScaledTimes;
 import java.io.IOException;
 import java.net.URI;
@@ -179,6 +181,8 @@ class KafkaAclsIT {
         .assertThat(run("billing", "send invoices --for 7s --key k --id paid --value x"))
         .contains("delay.billing")
         .doesNotContain("warning");
+    // Otherwise, the order of the two records with the id "kept" would be unknown.
+    Deadline.after(WriteOrder.UNKNOWN_WITHIN).await();
     String cancel = "send orders --delay-topic delay.billing --id kept --for 0s --value x";
     ScriptResult rejected = command("billing", cancel + " --header delay-replaces=any");
     softly.assertThat(rejected.exitCode()).isOne();
