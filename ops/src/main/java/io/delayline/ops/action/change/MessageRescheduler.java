@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 record MessageRescheduler(ChangeRequestSender sender) {
 
   private static final int MAX_NAMED = 3;
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
   private static final ChangeResult SERIES_NOT_MOVED =
       ChangeResult.of(
           ChangeOutcome.REJECTED,
@@ -129,7 +129,7 @@ record MessageRescheduler(ChangeRequestSender sender) {
       return found;
     }
     try {
-      var _ = sender.sources().intake().await(PATIENCE, sender.timeout(), sender.progress());
+      var _ = sender.sources().intake().await(STALL_TIMEOUT, sender.timeout(), sender.progress());
     } catch (ConfigurationException | ServiceUnavailableException _) {
       return found; // The result names the lag as a possible cause.
     }

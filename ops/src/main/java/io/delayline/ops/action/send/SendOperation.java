@@ -25,7 +25,7 @@ public final class SendOperation {
   private static final int DRY_RUN_WARNINGS_PER_CODE = 10;
 
   /** How long the consumer lag may stand still. It covers a rebalance after a crash. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
   /** Replicas without lag commit within this time. */
   private static final Duration COMMIT_TIME = Duration.ofSeconds(3);
@@ -161,7 +161,7 @@ public final class SendOperation {
       throw new ConfigurationException(
           "%s needs the replicas' table. %s".formatted(condition.get(), withoutTable.get()));
     } else if (condition.isPresent()) {
-      long unread = destination.intake().await(PATIENCE, Deadline.UNLIMITED, progress);
+      long unread = destination.intake().await(STALL_TIMEOUT, Deadline.UNLIMITED, progress);
       if (unread > 0) {
         throw new ServiceUnavailableException(
             "Nothing was sent, because the replicas have not read %d records, which %s must know. Check that they run, and 'delayline backlog'."

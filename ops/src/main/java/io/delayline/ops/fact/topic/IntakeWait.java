@@ -18,14 +18,14 @@ public record IntakeWait(Cluster cluster, Set<String> delayTopics, Host host) {
   /**
    * Blocks, and reports the records that remain.
    *
-   * @param patience how long the lag may stay the same
+   * @param stallTimeout how long the lag may stay the same
    * @param limit how long the wait may take in all
    * @return the number of records that are still unread
    */
-  public long await(Duration patience, Duration limit, Consumer<String> progress) {
+  public long await(Duration stallTimeout, Duration limit, Consumer<String> progress) {
     Map<SourcePartition, Long> ends = new HashMap<>();
     Deadline total = Deadline.after(limit, host);
-    Deadline standstill = Deadline.after(patience, host);
+    Deadline stallDeadline = Deadline.after(stallTimeout, host);
     long previous = Long.MAX_VALUE;
     while (true) {
       GroupOffsets offsets = GroupOffsets.read(cluster, delayTopics);
@@ -34,11 +34,11 @@ public record IntakeWait(Cluster cluster, Set<String> delayTopics, Host host) {
         long end = ends.computeIfAbsent(range.partition(), _ -> range.stableEnd());
         unread += Math.max(0, end - offsets.unreadFrom(range.partition()));
       }
-      if (unread == 0 || total.hasPassed() || (unread >= previous && standstill.hasPassed())) {
+      if (unread == 0 || total.hasPassed() || (unread >= previous && stallDeadline.hasPassed())) {
         return unread;
       } else if (unread < previous) {
         previous = unread;
-        standstill = Deadline.after(patience, host);
+        stallDeadline = Deadline.after(stallTimeout, host);
       }
       progress.accept("waiting until the replicas have read %d records".formatted(unread));
       Deadline.after(INTERVAL, host).await();
