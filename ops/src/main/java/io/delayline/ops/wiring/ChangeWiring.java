@@ -4,8 +4,6 @@ import io.delayline.ops.action.change.CancelAndRescheduleService;
 import io.delayline.ops.action.change.ChangeSources;
 import io.delayline.ops.action.change.ListCanceller;
 import io.delayline.ops.fact.deadletter.DeadLetters;
-import io.delayline.ops.fact.id.IdRecords;
-import io.delayline.ops.fact.id.IdStateReader;
 import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.table.Table;
@@ -38,9 +36,8 @@ public final class ChangeWiring {
   private static ChangeSources sources(
       InstallationPorts ports, Table table, Withdrawals withdrawals) {
     SettingsTimeline settings = SettingsTimeline.forRequests(ports::readSettings);
-    var records = new IdRecords(ports.cluster(), settings);
     return new ChangeSources(
-        new IdStateReader(table, withdrawals, records, ports.wall(), SCAN_TIME),
+        FindWiring.ids(ports, table, settings, withdrawals, SCAN_TIME),
         new DeadLetters(ports.cluster(), settings::deadLetterTopics),
         ports.intakeWait(),
         ports.host());

@@ -11,6 +11,7 @@ import io.delayline.ops.query.find.FindOptions;
 import io.delayline.ops.query.find.FindSources;
 import io.delayline.ops.query.find.MessageFinder;
 import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.table.Table;
 import java.time.Duration;
 
 /** Builds what looks up an id. Each object sees the cancels up to its first read. */
@@ -26,6 +27,7 @@ public final class FindWiring {
         new FindSources(
             ids(
                 ports,
+                ports.table(),
                 settings,
                 Withdrawals.forFew(ports.table(), ports.wall()),
                 options.scanTime()),
@@ -39,10 +41,11 @@ public final class FindWiring {
   /** Returns a reader that scans each Kafka topic for at most {@code scanTime}. */
   public static IdStateReader ids(
       InstallationPorts ports,
+      Table table,
       SettingsTimeline settings,
       Withdrawals withdrawals,
       Duration scanTime) {
     var records = new IdRecords(ports.cluster(), settings);
-    return new IdStateReader(ports.table(), withdrawals, records, ports.wall(), scanTime);
+    return new IdStateReader(table, withdrawals, records, ports.wall(), scanTime);
   }
 }

@@ -16,7 +16,8 @@ public final class SeriesWiring {
 
   /** Returns a reader that finds a series by its id, without a scan of Kafka. */
   public static IdStateReader ids(InstallationPorts ports) {
-    return FindWiring.ids(ports, ports.readSettings(), withdrawals(ports), Duration.ZERO);
+    return FindWiring.ids(
+        ports, ports.table(), ports.readSettings(), withdrawals(ports), Duration.ZERO);
   }
 
   private static Withdrawals withdrawals(InstallationPorts ports) {

@@ -176,7 +176,7 @@ final class ArrivalOracle {
   }
 
   private IdState idState(Withdrawals arrivals, DelayedMessage message) {
-    return FindWiring.ids(ports, ports.readSettings(), arrivals, Deadline.UNLIMITED)
+    return FindWiring.ids(ports, ports.table(), ports.readSettings(), arrivals, Deadline.UNLIMITED)
         .read(
             IdSelector.meaningsOf(message.target().topic(), message.id().delayId(), message.due()));
   }

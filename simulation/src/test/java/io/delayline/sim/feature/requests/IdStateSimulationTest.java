@@ -169,7 +169,8 @@ class IdStateSimulationTest {
     Instant now = env.scheduler().instant();
     InstallationPorts ports = env.cluster().ports();
     Withdrawals withdrawals = Withdrawals.forFew(ports.table(), ports.wall());
-    var reader = FindWiring.ids(ports, ports.readSettings(), withdrawals, Deadline.UNLIMITED);
+    var reader =
+        FindWiring.ids(ports, ports.table(), ports.readSettings(), withdrawals, Deadline.UNLIMITED);
     for (String text : IDS.stream().flatMap(id -> Stream.of(id, id + "#1")).toList()) {
       List<Message> literal = select(each -> each.applicationId.equals(text));
       check(
