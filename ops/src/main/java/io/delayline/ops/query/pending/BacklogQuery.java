@@ -74,7 +74,12 @@ public record BacklogQuery(
    * @throws IllegalArgumentException unless the range has 1 to 1,500 steps of whole minutes
    */
   public DueHistogram histogram(Instant from, Instant to, Duration step) {
-    return DueHistogram.read(this::minutes, from, to, step, wall.instant());
+    return DueHistogram.read(this::minutes, from, to, step, wall.instant())
+        .withSeries(hasSeries(Optional.empty()));
+  }
+
+  private boolean hasSeries(Optional<String> topic) {
+    return !table.stores().idIndex().list(topic, Optional.empty(), 1).isEmpty();
   }
 
   /** Like the other method, for one target. The counts have no targets, so it reads messages. */
@@ -89,7 +94,9 @@ public record BacklogQuery(
           warnings.addAll(counts.notes());
           return counts.minutes();
         };
-    return DueHistogram.read(search, from, to, step, now).searched(warnings);
+    return DueHistogram.read(search, from, to, step, now)
+        .searched(warnings)
+        .withSeries(hasSeries(Optional.of(topic)));
   }
 
   /**

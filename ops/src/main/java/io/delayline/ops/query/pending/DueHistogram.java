@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The counted records of a time range, in buckets of equal length. Empty buckets are included.
  * Minutes whose records are all due count as empty.
  *
+ * @param atLeast whether the count ran out of time, so that each bucket may have more
+ * @param hasSeries whether a series runs, for the selected target or for any. The buckets have only
+ *     its next occurrence.
  * @param note explains how the records were counted
  * @param warnings why the search for one target's messages may have missed some
  */
@@ -22,6 +25,8 @@ public record DueHistogram(
     Instant to,
     long stepSeconds,
     List<DueBucket> buckets,
+    boolean atLeast,
+    boolean hasSeries,
     String note,
     List<String> warnings) {
   private static final int MAX_BUCKETS = 1_500;
@@ -76,7 +81,18 @@ public record DueHistogram(
       }
     }
     return new DueHistogram(
-        first, end, step.toSeconds(), buckets, BacklogSummary.ACCURACY_NOTE, List.of());
+        first,
+        end,
+        step.toSeconds(),
+        buckets,
+        false,
+        false,
+        BacklogSummary.ACCURACY_NOTE,
+        List.of());
+  }
+
+  DueHistogram withSeries(boolean isAnyRunning) {
+    return new DueHistogram(from, to, stepSeconds, buckets, atLeast, isAnyRunning, note, warnings);
   }
 
   /** Marks this histogram as the result of a search for one target's messages. */
@@ -86,6 +102,8 @@ public record DueHistogram(
         to,
         stepSeconds,
         buckets,
+        PendingCounter.ranOutOfTime(problems),
+        hasSeries,
         "The messages of one target are read and counted when you ask. A series counts once.",
         List.copyOf(problems));
   }

@@ -79,6 +79,7 @@ public final class PendingCounter {
   public OverdueMessages overdue(@Nullable String topic, Optional<Duration> lateness) {
     var dueMillis = new LongSummaryStatistics();
     List<String> notes;
+    boolean atLeast;
     try {
       PendingSources opened = sources.get();
       Instant before = opened.wall().instant().minus(ON_TIME);
@@ -95,14 +96,20 @@ public final class PendingCounter {
                   }
                 }
               });
+      atLeast = ranOutOfTime(notes);
     } catch (ConfigurationException | ServiceUnavailableException e) {
+      atLeast = true;
       notes = List.of("Overdue messages cannot be counted. " + e.getMessage());
     }
     synchronized (dueMillis) {
       long count = dueMillis.getCount();
       return new OverdueMessages(
-          count, count == 0 ? null : Instant.ofEpochMilli(dueMillis.getMin()), notes);
+          count, atLeast, count == 0 ? null : Instant.ofEpochMilli(dueMillis.getMin()), notes);
     }
+  }
+
+  static boolean ranOutOfTime(List<String> notes) {
+    return notes.contains(UNFINISHED) || notes.contains(TopicSearch.UNFINISHED);
   }
 
   /** Visits the messages on any thread, and returns the notes. */

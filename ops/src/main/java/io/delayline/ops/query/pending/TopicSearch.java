@@ -43,6 +43,9 @@ record TopicSearch(
   /** Healthy replicas have committed a record by then. A listing may miss a younger request. */
   static final Duration INTAKE_TIME = Duration.ofSeconds(10);
 
+  static final String UNFINISHED =
+      "Short delays and unread records can be missing. 'delayline pending' lists all.";
+
   void run(PendingReader.Effort effort, Consumer<String> progress) {
     Instant readSince = range.overflowSince().orElse(range.from().minus(sources.queueRange()));
     Instant regularSince = readSince.minus(IrregularRecords.MAX_AGE);
@@ -74,8 +77,7 @@ record TopicSearch(
                 });
     check.flush();
     if (!isComplete) {
-      notes.accept(
-          "Short delays and unread records can be missing. 'delayline pending' lists all.");
+      notes.accept(UNFINISHED);
     }
     if (unreadRequests.get() > 0) {
       notes.accept(

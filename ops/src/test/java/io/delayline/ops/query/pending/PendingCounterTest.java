@@ -34,7 +34,7 @@ class PendingCounterTest {
 
     site.setReplicas();
     assertThat(counter.overdue(null, NO_SIGN))
-        .isEqualTo(new OverdueMessages(2, in(-40), List.of()));
+        .isEqualTo(new OverdueMessages(2, false, in(-40), List.of()));
     assertThat(counter.overdue("audit", NO_SIGN)).isEqualTo(OverdueMessages.NONE);
   }
 
