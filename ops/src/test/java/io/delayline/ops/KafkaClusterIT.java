@@ -2,25 +2,32 @@ package io.delayline.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.local.Ports;
 import io.delayline.local.drill.KafkaClients;
 import io.delayline.model.SourcePartition;
+import io.delayline.model.SourceRecord;
+import io.delayline.ops.base.TopicSpec;
 import io.delayline.ops.fact.settings.CommandSettings;
 import io.delayline.ops.source.Cluster;
 import io.delayline.ops.source.ClusterContract;
 import io.delayline.ops.source.KafkaCluster;
 import io.delayline.ops.source.RecordWriter;
+import io.delayline.ops.source.Scan;
+import io.delayline.testkit.TcpProxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @Tag("slow")
@@ -32,15 +39,41 @@ class KafkaClusterIT extends ClusterContract {
 
   KafkaClusterIT(OpsTestDeployment deployment) {
     clients = new KafkaClients(deployment.bootstrap());
-    var own =
-        CommandSettings.of(Map.of("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", deployment.bootstrap()));
-    cluster = new KafkaCluster(own::kafka, () -> "contract-" + UUID.randomUUID(), 0);
+    cluster = connect(deployment.bootstrap());
+  }
+
+  private static Cluster connect(String bootstrap) {
+    var own = CommandSettings.of(Map.of("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", bootstrap));
+    return new KafkaCluster(own::kafka, () -> "contract-" + UUID.randomUUID(), 0);
   }
 
   @AfterEach
   void close() {
     transactions.forEach(Producer::close);
     cluster.close();
+  }
+
+  /** Each client makes one connection to the bootstrap address, and the others to the broker's. */
+  @Test
+  void successiveReadersShareTheirClientsAndSeeAddedPartitions() {
+    String topic = "shared-" + UUID.randomUUID();
+    cluster.create(new TopicSpec(topic, 1), Map.of());
+    try (var bootstrap = TcpProxy.forPort(Integer.parseInt(clients.bootstrap().split(":", -1)[1]));
+        var admin = clients.admin();
+        var proxied = connect(Ports.HOST + ":" + bootstrap.port())) {
+      for (int partitions = 2; partitions <= 4; partitions++) {
+        assertThat(
+                admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions))).all())
+            .succeedsWithin(Duration.ofMinutes(1));
+        append(new SourcePartition(topic, partitions - 1), Instant.now());
+        List<SourceRecord> records = new ArrayList<>();
+
+        proxied.forEach(Scan.of(topic), records::add);
+
+        assertThat(records).hasSize(partitions - 1);
+      }
+      assertThat(bootstrap.connections()).isEqualTo(2);
+    }
   }
 
   @Override

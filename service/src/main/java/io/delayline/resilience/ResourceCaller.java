@@ -120,7 +120,8 @@ public final class ResourceCaller implements StoreCaller {
   private CallRetrier retrier(ExternalCall call, Policy policy) {
     // Commands retry for longer: a timed-out call would end a command, whereas a replica's loop
     // repeats the call.
-    Policy applied = resource == null && policy == Policy.STANDARD ? Policy.EXTENDED : policy;
+    boolean isIdempotent = policy == Policy.STANDARD || policy == Policy.BRIEF;
+    Policy applied = resource == null && isIdempotent ? Policy.EXTENDED : policy;
     return retriers.computeIfAbsent(
         new RetrierKey(call.action(), applied), _ -> new CallRetrier(host, applied));
   }

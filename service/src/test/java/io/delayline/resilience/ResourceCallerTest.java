@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A call that is made during another one shows whether the breaker allows only one probe. */
 class ResourceCallerTest {
@@ -38,8 +40,9 @@ class ResourceCallerTest {
     assertThat(readDuringAnotherCall(guarded)).isEqualTo("item");
   }
 
-  @Test
-  void aCommandRepeatsAReadThatHasTimedOut() {
+  @ParameterizedTest
+  @EnumSource(names = {"STANDARD", "BRIEF"})
+  void aCommandRepeatsAReadThatHasTimedOut(Policy policy) {
     var clock = new ManualClock(Instant.EPOCH);
     var attempts = new AtomicInteger();
     Supplier<String> slowAtFirst =
@@ -53,7 +56,7 @@ class ResourceCallerTest {
 
     var command = ResourceCaller.unmonitored(new FakeHost(clock));
 
-    assertThat(command.get(ExternalCall.READ_ROWS, slowAtFirst)).isEqualTo("rows");
+    assertThat(command.get(ExternalCall.READ_ROWS, policy, slowAtFirst)).isEqualTo("rows");
   }
 
   @Test

@@ -4,7 +4,6 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.cli.text.BacklogText;
 import io.delayline.ops.query.pending.BacklogReport;
-import io.delayline.ops.source.QueueDepthReader;
 import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.ops.wiring.PendingWiring;
 import java.util.concurrent.Callable;
@@ -46,7 +45,7 @@ public final class BacklogCommand implements Callable<Integer> {
   public Integer call() {
     try (var _ = ProgressReporter.start("Reading the backlog");
         InstallationPorts ports = connection.open()) {
-      var queue = QueueDepthReader.startLatenessCheck(ports.own().config());
+      var queue = ports.queueDepths().startLatenessCheck();
       BacklogReport report =
           PendingWiring.backlog(ports).report(ports.wall().instant(), queue::join);
       output.print(report, BacklogText.lines(report, listPartitions));

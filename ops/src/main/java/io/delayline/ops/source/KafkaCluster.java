@@ -40,7 +40,7 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** Reaches a cluster with one admin client, which connects on first use. */
+/** Reaches a cluster with one admin client and one consumer, which connect on first use. */
 public final class KafkaCluster implements Cluster {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -49,36 +49,47 @@ public final class KafkaCluster implements Cluster {
   private final Supplier<String> group;
   private final int httpPort;
   private final Lazy<ClusterAdmin> admin;
+  private final Lazy<ClusterAdmin> consumerAdmin;
+  private final KafkaReaders readers;
   private final Duration timeout;
 
   /**
    * @param httpPort the HTTP port of replicas that advertise none
    */
   public KafkaCluster(Supplier<KafkaSettings> settings, Supplier<String> group, int httpPort) {
-    this(
-        settings,
-        new Lazy<>(group),
-        httpPort,
-        new Lazy<>(() -> new KafkaClientFactory(settings.get()).admin(TIMEOUT)),
-        TIMEOUT);
+    this.settings = settings;
+    this.group = new Lazy<>(group);
+    this.httpPort = httpPort;
+    this.admin = new Lazy<>(() -> new KafkaClientFactory(settings.get()).admin(TIMEOUT));
+    this.consumerAdmin =
+        new Lazy<>(() -> new KafkaClientFactory(asConsumer(settings.get())).admin(TIMEOUT));
+    this.readers =
+        new KafkaReaders(
+            settings,
+            () ->
+                (settings.get().consumer().equals(settings.get().admin()) ? admin : consumerAdmin)
+                    .get());
+    this.timeout = TIMEOUT;
   }
 
-  private KafkaCluster(
-      Supplier<KafkaSettings> settings,
-      Supplier<String> group,
-      int httpPort,
-      Lazy<ClusterAdmin> admin,
-      Duration timeout) {
-    this.settings = settings;
-    this.group = group;
-    this.httpPort = httpPort;
-    this.admin = admin;
+  private KafkaCluster(KafkaCluster shared, Duration timeout) {
+    this.settings = shared.settings;
+    this.group = shared.group;
+    this.httpPort = shared.httpPort;
+    this.admin = shared.admin;
+    this.consumerAdmin = shared.consumerAdmin;
+    this.readers = shared.readers;
     this.timeout = timeout;
+  }
+
+  /** The consumers' own settings may hold other credentials than the admin's. */
+  private static KafkaSettings asConsumer(KafkaSettings kafka) {
+    return new KafkaSettings(kafka.common(), Map.of(), Map.of(), kafka.consumer());
   }
 
   @Override
   public Cluster withTimeout(Duration other) {
-    return new KafkaCluster(settings, group, httpPort, admin, other);
+    return new KafkaCluster(this, other);
   }
 
   @Override
@@ -261,12 +272,12 @@ public final class KafkaCluster implements Cluster {
 
   @Override
   public TopicReader reader() {
-    return new KafkaTopicReader(OperatorClients.consumer(settings()), settings());
+    return readers.committed();
   }
 
   @Override
   public TopicReader uncommittedReader() {
-    return new KafkaTopicReader(OperatorClients.uncommittedConsumer(settings()), settings());
+    return readers.uncommitted();
   }
 
   @Override
@@ -294,6 +305,8 @@ public final class KafkaCluster implements Cluster {
 
   @Override
   public void close() {
+    readers.close();
+    consumerAdmin.ifPresent(ClusterAdmin::close);
     admin.ifPresent(ClusterAdmin::close);
   }
 

@@ -15,17 +15,20 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Reads with a consumer that has no group. */
 final class KafkaTopicReader implements TopicReader {
@@ -41,6 +44,8 @@ final class KafkaTopicReader implements TopicReader {
 
   private final Consumer<byte[], byte[]> consumer;
   private final KafkaSettings settings;
+  private final ToIntFunction<String> partitionCounts;
+  private final Runnable release;
 
   /** Each is read again only for a record beyond its end. */
   private final Map<TopicPartition, Offsets> offsets = new HashMap<>();
@@ -50,9 +55,31 @@ final class KafkaTopicReader implements TopicReader {
 
   private long fetchedBytes;
 
+  private boolean hasFailed;
+
+  /** Creates a reader that asks the consumer for a topic's partitions, and closes it. */
   KafkaTopicReader(Consumer<byte[], byte[]> consumer, KafkaSettings settings) {
+    this(
+        consumer,
+        settings,
+        topic ->
+            Objects.requireNonNullElse(consumer.partitionsFor(topic, METADATA_TIMEOUT), List.of())
+                .size(),
+        consumer::close);
+  }
+
+  /**
+   * @param release takes the consumer back at the end, unless it has failed
+   */
+  KafkaTopicReader(
+      Consumer<byte[], byte[]> consumer,
+      KafkaSettings settings,
+      ToIntFunction<String> partitionCounts,
+      Runnable release) {
     this.consumer = consumer;
     this.settings = settings;
+    this.partitionCounts = partitionCounts;
+    this.release = release;
   }
 
   @Override
@@ -145,18 +172,20 @@ final class KafkaTopicReader implements TopicReader {
   <T> T reading(String topic, Supplier<T> read) {
     try {
       return read.get();
-    } catch (InterruptException e) {
-      throw e;
+    } catch (UnknownTopicOrPartitionException e) {
+      throw new ConfigurationException(KafkaProblems.missingTopic(topic), e);
     } catch (KafkaException e) {
-      throw KafkaProblems.unavailable(settings, "Reading topic " + topic, e);
+      hasFailed = true;
+      throw e instanceof InterruptException
+          ? e
+          : KafkaProblems.unavailable(settings, "Reading topic " + topic, e);
     }
   }
 
   List<TopicPartition> partitions(String topic) {
     List<TopicPartition> partitions =
-        Stream.ofNullable(consumer.partitionsFor(topic, METADATA_TIMEOUT))
-            .flatMap(List::stream)
-            .map(info -> new TopicPartition(topic, info.partition()))
+        IntStream.range(0, partitionCounts.applyAsInt(topic))
+            .mapToObj(each -> new TopicPartition(topic, each))
             .toList();
     if (partitions.isEmpty()) {
       throw new ConfigurationException(KafkaProblems.missingTopic(topic));
@@ -222,6 +251,10 @@ final class KafkaTopicReader implements TopicReader {
 
   @Override
   public void close() {
-    consumer.close();
+    if (hasFailed) {
+      consumer.close();
+    } else {
+      release.run();
+    }
   }
 }

@@ -10,6 +10,7 @@ import io.delayline.ops.fact.topic.IntakeWait;
 import io.delayline.ops.source.Cluster;
 import io.delayline.ops.source.HttpReplicas;
 import io.delayline.ops.source.KafkaCluster;
+import io.delayline.ops.source.QueueDepthReader;
 import io.delayline.ops.source.Replicas;
 import io.delayline.ops.source.table.AwsClients;
 import io.delayline.ops.source.table.Table;
@@ -41,6 +42,7 @@ public record InstallationPorts(
     Table table,
     Function<String, Table> tables,
     Supplier<DelayQueue> delayQueue,
+    QueueDepthReader queueDepths,
     Replicas replicas,
     Host host,
     MeterRegistry metrics,
@@ -78,6 +80,7 @@ public record InstallationPorts(
         aws.table(config.parking().table()),
         aws::table,
         aws::delayQueue,
+        new QueueDepthReader(config, aws::depthOf),
         replicas,
         Host.real(),
         aws.metrics(),

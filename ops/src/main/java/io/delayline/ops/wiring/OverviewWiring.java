@@ -14,6 +14,7 @@ public final class OverviewWiring {
             ports.own().config(),
             ports.cluster(),
             ports.table(),
+            ports.queueDepths(),
             ports.replicas(),
             PendingWiring.backlog(ports),
             PendingWiring.counter(ports),

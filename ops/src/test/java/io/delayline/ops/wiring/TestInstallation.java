@@ -2,6 +2,8 @@ package io.delayline.ops.wiring;
 
 import io.delayline.ops.fact.settings.CommandSettings;
 import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.QueueDepth;
+import io.delayline.ops.source.QueueDepthReader;
 import io.delayline.ops.source.Replicas;
 import io.delayline.ops.source.table.Table;
 import io.delayline.runtime.ConfigurationException;
@@ -48,8 +50,9 @@ public final class TestInstallation {
   /** Like the other method, with a host on which the commands wait. */
   public static InstallationPorts of(
       Map<String, String> settings, Cluster cluster, Table table, Replicas replicas, Host host) {
+    var own = CommandSettings.of(settings);
     return new InstallationPorts(
-        CommandSettings.of(settings),
+        own,
         cluster,
         cluster,
         table,
@@ -57,6 +60,7 @@ public final class TestInstallation {
         () -> {
           throw new ConfigurationException("This installation has no delay queue.");
         },
+        new QueueDepthReader(own.config(), _ -> new QueueDepth(0, 0, 0)),
         replicas,
         host,
         new SimpleMeterRegistry(),

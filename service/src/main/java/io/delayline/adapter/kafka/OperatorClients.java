@@ -46,12 +46,17 @@ public final class OperatorClients {
   /** Creates a {@code read_committed} consumer for manual assignment. It commits no offsets. */
   public static Consumer<byte[], byte[]> consumer(KafkaSettings settings) {
     requireReachable(settings, settings.consumer());
+    return committedConsumer(settings);
+  }
+
+  /** Like {@link #consumer}, for a caller that has checked the connection. */
+  public static Consumer<byte[], byte[]> committedConsumer(KafkaSettings settings) {
     Consumer<byte[], byte[]> consumer = new KafkaClientFactory(settings).toolConsumer();
     ClassicConsumerInternals.install(consumer, KafkaSettings.maxToolRecordBytes());
     return consumer;
   }
 
-  /** Like {@link #consumer}, but also reads open and aborted transactions. */
+  /** Like {@link #committedConsumer}, but also reads open and aborted transactions. */
   public static Consumer<byte[], byte[]> uncommittedConsumer(KafkaSettings settings) {
     Consumer<byte[], byte[]> consumer = new KafkaClientFactory(settings).uncommittedToolConsumer();
     ClassicConsumerInternals.install(consumer, KafkaSettings.maxToolRecordBytes());

@@ -240,9 +240,7 @@ public final class SettingsTimeline {
    */
   public static SettingsTimeline require(Table table, CommandSettings own) {
     return of(
-        table.stores().journal().read(JournalEntry.Settings.class, Instant.EPOCH),
-        own,
-        own.config().topics().delayTopics());
+        SettingsJournal.read(table.stores().journal()), own, own.config().topics().delayTopics());
   }
 
   /** Throws the failure of the journal's read, for a command that needs the table anyway. */

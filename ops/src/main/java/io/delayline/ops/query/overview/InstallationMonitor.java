@@ -40,6 +40,7 @@ public final class InstallationMonitor implements AutoCloseable {
       Config config,
       Cluster cluster,
       Table table,
+      QueueDepthReader queues,
       Replicas replicas,
       BacklogQuery backlog,
       PendingCounter counter,
@@ -51,7 +52,6 @@ public final class InstallationMonitor implements AutoCloseable {
   private final ScheduledExecutorService sampler =
       Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
   private final ReplicaScraper scraper;
-  private final QueueDepthReader queueReader;
   private final ReplicaRateHistory history = new ReplicaRateHistory();
   private final BackgroundRefreshCache<List<String>> members;
   private final BackgroundRefreshCache<Long> consumerLag;
@@ -66,15 +66,14 @@ public final class InstallationMonitor implements AutoCloseable {
     this.sources = sources;
     clock = sources.wall();
     scraper = new ReplicaScraper(sources.replicas());
-    queueReader = new QueueDepthReader(sources.config());
     String table = "DynamoDB table " + sources.config().parking().table();
     members =
         cached(
             "The Kafka consumer group", addresses.isEmpty() ? this::readMembers : () -> addresses);
     consumerLag = cached("Kafka", this::readConsumerLag);
     promotion = cached(table, this::readPromotion);
-    queue = cached("The SQS delay queue", queueReader::readDelayQueue);
-    burstQueue = cached("The SQS burst queue", queueReader::readBurstQueue);
+    queue = cached("The SQS delay queue", sources.queues()::readDelayQueue);
+    burstQueue = cached("The SQS burst queue", sources.queues()::readBurstQueue);
     backlog =
         new BackgroundRefreshCache<>(
             table, this::readBacklog, InstallationMonitor::periodAfter, clock, readers);
@@ -188,6 +187,5 @@ public final class InstallationMonitor implements AutoCloseable {
     sampler.shutdownNow();
     readers.shutdownNow();
     readers.close(); // waits, so that the caller can close the ports
-    queueReader.close();
   }
 }

@@ -4,20 +4,26 @@ import io.delayline.adapter.aws.AwsClientFactory;
 import io.delayline.adapter.aws.dynamodb.DynamoClients;
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.s3.S3ObjectStore;
+import io.delayline.adapter.aws.sqs.QueueAttributes;
 import io.delayline.adapter.aws.sqs.SqsClients;
 import io.delayline.adapter.aws.sqs.SqsDelayQueue;
 import io.delayline.config.Config;
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.base.Lazy;
+import io.delayline.ops.source.QueueDepth;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.queue.DelayQueue;
+import io.delayline.resilience.ResilientObjectStore;
+import io.delayline.resilience.ResourceCaller;
 import io.delayline.runtime.ClockSkewMonitor;
+import io.delayline.runtime.Host;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** The AWS clients of a command. Each is created on first use. Thread-safe. */
 public final class AwsClients implements AutoCloseable {
@@ -27,6 +33,7 @@ public final class AwsClients implements AutoCloseable {
   private final Lazy<DynamoClients> dynamo;
   private final Lazy<SqsClients> sqs;
   private final Lazy<S3ObjectStore> objects;
+  private final Supplier<ObjectStore> retriedObjects;
 
   public AwsClients(Config config) {
     this.config = config;
@@ -35,6 +42,9 @@ public final class AwsClients implements AutoCloseable {
     this.sqs =
         new Lazy<>(() -> SqsClients.create(clock, /* maxPolls= */ 0, ConcurrentReads.MAX_READS));
     this.objects = new Lazy<>(() -> S3ObjectStore.create(clock, metrics));
+    this.retriedObjects =
+        new Lazy<>(() ->
+            new ResilientObjectStore(objects.get(), _ -> ResourceCaller.unmonitored(Host.real())));
   }
 
   public Table table(String name) {
@@ -48,6 +58,19 @@ public final class AwsClients implements AutoCloseable {
 
   public DelayQueue delayQueue() {
     return SqsDelayQueue.open(sqs.get(), config.shortDelay().delayQueue(), metrics);
+  }
+
+  /**
+   * Reads a queue's counts without receiving any message.
+   *
+   * @param queue a queue name or URL
+   */
+  public QueueDepth depthOf(String queue) {
+    var attributes = QueueAttributes.fetch(sqs.get(), metrics, queue);
+    return new QueueDepth(
+        attributes.number(QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED).orElse(0),
+        attributes.number(QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES).orElse(0),
+        attributes.number(QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE).orElse(0));
   }
 
   /** Returns the meters that count the calls and capacity units. */
@@ -101,7 +124,7 @@ public final class AwsClients implements AutoCloseable {
 
     @Override
     public ObjectStore objects() {
-      return objects.get();
+      return retriedObjects.get();
     }
 
     @Override
