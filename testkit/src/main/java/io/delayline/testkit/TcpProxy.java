@@ -48,6 +48,7 @@ public final class TcpProxy implements AutoCloseable {
   private @Nullable ServerSocket listener;
   private Thread acceptor = Thread.ofVirtual().unstarted(() -> {});
   private final AtomicLong responseBytes = new AtomicLong();
+  private final AtomicLong connections = new AtomicLong();
   private Mode mode = Mode.PASS;
   private Duration delay = Duration.ZERO;
 
@@ -76,6 +77,11 @@ public final class TcpProxy implements AutoCloseable {
   /** The bytes that the server has sent. */
   public long responseBytes() {
     return responseBytes.get();
+  }
+
+  /** The connections that clients have opened. */
+  public long connections() {
+    return connections.get();
   }
 
   /** Resumes normal forwarding, including the bytes buffered during {@link #blackHole()}. */
@@ -167,6 +173,7 @@ public final class TcpProxy implements AutoCloseable {
     while (!from.isClosed()) {
       try {
         Socket client = from.accept();
+        connections.incrementAndGet();
         open.add(client);
         Thread.ofVirtual().name("tcp-proxy-connection").start(() -> connect(client));
       } catch (IOException e) {
