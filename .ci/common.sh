@@ -11,7 +11,7 @@ readonly SUBMISSION_CHECKS=(verify lint shellcheck actionlint tutorial archive e
 # shellcheck disable=SC2034 # .ci/run uses it
 readonly REQUIRED_IN_CI=(lint shellcheck actionlint terraform essential-terraform)
 # These are parts of other checks, so `.ci/run release` leaves them out. It runs all the others.
-readonly PARTS=(browser simulation essential-drills essential-terraform)
+readonly PARTS=(browser essential-drills essential-terraform)
 
 # The lanes run side by side after "verify", because their checks assert no lateness. Only the checks of the first lane may use
 # the local environment's default ports or install npm packages outside terraform/, because two such checks would collide.

@@ -18,8 +18,8 @@
 
   <properties>
     <forkCount>2</forkCount>
-    <!-- The check "cost-model" runs this class, which takes too long for every submission. -->
-    <surefire.excludes>**/IdCostModelTest.java,**/*$*</surefire.excludes>
+    <!-- The checks "cost-model" and "simulation" run these classes, which take too long for every submission. -->
+    <surefire.excludes>**/IdCostModelTest.java,**/TargetIsolationSimulationTest.java,**/*$*</surefire.excludes>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
     <maven.install.skip>true</maven.install.skip>
     <!-- The threads of a replica that the simulation killed are never run again: without this the JVM would keep them.

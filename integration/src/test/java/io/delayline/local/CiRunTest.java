@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CiRunTest {
   private static final Path CI = Path.of("../.ci");
   private static final List<String> PARTS =
-      List.of("browser", "simulation", "essential-drills", "essential-terraform");
+      List.of("browser", "essential-drills", "essential-terraform");
   private static final String MAVEN =
       """
       echo "$*" >>maven-calls

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Execution(ExecutionMode.SAME_THREAD)
 class UpgradeDrillIT {
   @Test
-  @Tag(DrillTestSupport.ESSENTIAL)
   void upgradesAndRollsBack() {
     assertPasses("upgrade");
   }

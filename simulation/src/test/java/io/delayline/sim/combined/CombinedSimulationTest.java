@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class CombinedSimulationTest {
   static LongStream seeds() {
-    return Seeds.exploredOrFirst(100);
+    return Seeds.exploredOrSample(100);
   }
 
   @ParameterizedTest(name = "seed {0}")

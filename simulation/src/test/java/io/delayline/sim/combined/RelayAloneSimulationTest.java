@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class RelayAloneSimulationTest {
   static LongStream seeds() {
-    return Seeds.exploredOrFirst(30);
+    return Seeds.exploredOrSample(30);
   }
 
   @ParameterizedTest(name = "seed {0}")

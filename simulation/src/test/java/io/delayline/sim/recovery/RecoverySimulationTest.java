@@ -42,7 +42,7 @@ class RecoverySimulationTest {
   private static final int LEVEL = 800;
 
   static LongStream seeds() {
-    return Seeds.exploredOrFirst(5);
+    return Seeds.exploredOrSample(5);
   }
 
   @ParameterizedTest
@@ -88,7 +88,7 @@ class RecoverySimulationTest {
   }
 
   static LongStream queueSeeds() {
-    return Seeds.exploredOrFirst(5);
+    return Seeds.exploredOrSample(5);
   }
 
   @ParameterizedTest

@@ -37,6 +37,15 @@ public final class Seeds {
     return exploredOr(LongStream.range(0, count));
   }
 
+  /**
+   * Like {@link #exploredOrFirst}, for runs that take long. Only the check {@code simulation} uses
+   * all seeds, and any other build uses the first third.
+   */
+  public static LongStream exploredOrSample(int count) {
+    return exploredOrFirst(
+        Boolean.getBoolean("simulation.complete") ? count : Math.ceilDiv(count, 3));
+  }
+
   public static boolean isExploring() {
     return System.getProperty(PROPERTY) != null;
   }
