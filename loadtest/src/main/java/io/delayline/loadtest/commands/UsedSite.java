@@ -3,10 +3,12 @@ package io.delayline.loadtest.commands;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.World;
 import io.delayline.local.drill.Site;
+import io.delayline.ops.source.RecordWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +19,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An installation with default settings and four hours of history. The delay topic, the target, the
@@ -39,6 +39,7 @@ final class UsedSite implements AutoCloseable {
   private final Instant burstDue =
       Instant.now().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.SECONDS);
   private final Producer<byte[], byte[]> producer;
+  private final List<ProducerRecord<byte[], byte[]>> unsent = new ArrayList<>();
   private final Random random = new Random(1);
 
   /**
@@ -70,7 +71,7 @@ final class UsedSite implements AutoCloseable {
       Instant written = first.plus(HISTORY.minusMinutes(2).multipliedBy(i).dividedBy(size));
       send(written, "old-" + i, "delay-for", "1m");
     }
-    producer.flush();
+    flush();
     try (Admin admin = site.kafka().admin()) {
       Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>();
       ends().forEach((partition, end) -> commits.put(partition, new OffsetAndMetadata(end)));
@@ -96,7 +97,7 @@ final class UsedSite implements AutoCloseable {
     for (int i = 0; i < 100; i++) {
       send(Instant.now(), "late-" + i, "delay-for", i % 2 == 0 ? "30s" : "30m");
     }
-    producer.flush();
+    flush();
   }
 
   /** Writes the messages that the commands ask for, and a burst. */
@@ -108,17 +109,16 @@ final class UsedSite implements AutoCloseable {
     for (int i = 0; i < size; i++) {
       send(now, "burst-" + i, "delay-until", burstDue.toString());
     }
-    producer.flush();
+    flush();
   }
 
   /** Writes other teams' records to the target, and records that become dead letters. */
   void sendOtherRecords() {
     for (int i = 0; i < size; i++) {
-      producer.send(
-          new ProducerRecord<>(target, bytes("customer-" + i % KEYS), value()), UsedSite::report);
+      unsent.add(new ProducerRecord<>(target, bytes("customer-" + i % KEYS), value()));
       send(Instant.now(), "rejected-" + i, "delay-for", "soon");
     }
-    producer.flush();
+    flush();
   }
 
   /** Returns the lines of an import whose messages are those of the burst. */
@@ -160,13 +160,12 @@ final class UsedSite implements AutoCloseable {
         .add("delay-topic", bytes(target))
         .add("delay-id", bytes(id))
         .add(timeHeader, bytes(time));
-    producer.send(record, UsedSite::report);
+    unsent.add(record);
   }
 
-  private static void report(RecordMetadata written, @Nullable Exception failure) {
-    if (failure != null) {
-      System.err.println("Writing to " + written.topic() + " failed: " + failure);
-    }
+  private void flush() {
+    RecordWriter.write(producer, unsent);
+    unsent.clear();
   }
 
   private byte[] value() {
