@@ -25,6 +25,7 @@ locals {
             "dynamodb:GetItem", "dynamodb:Query", "dynamodb:Scan",
           ]
         },
+        { Resource = [aws_dynamodb_table.parked.arn], Action = ["dynamodb:PartiQLSelect"] },
         { Resource = local.bucket_arns, Action = ["s3:GetObject", "s3:ListBucket"] },
         { Resource = [aws_ecs_service.relay.id, local.tasks_arn], Action = ["ecs:DescribeServices", "ecs:DescribeTasks"] },
         { Resource = ["*"], Action = ["ecs:ListTasks"], Condition = { ArnEquals = { "ecs:cluster" = aws_ecs_cluster.this.arn } } },
@@ -64,7 +65,7 @@ locals {
     for statement in concat(
       # An operator may scan anyway, and tags a recreated queue. Without the relay's conditions, these actions repeat no ARN.
       [for statement in local.relay_statements : statement if !contains(["QueueOwner", "SharedReads"], statement.Sid)],
-      [{ Resource = [aws_dynamodb_table.parked.arn], Action = ["dynamodb:PartiQLSelect"] }, { Resource = local.queue_arns, Action = ["sqs:TagQueue"] }],
+      [{ Resource = local.queue_arns, Action = ["sqs:TagQueue"] }],
       local.key_statements,
       local.recovery_statements,
       [

@@ -55,7 +55,7 @@ class InMemoryTableIT extends MarkerStoreContract {
 
     assertThat(index.claim(series, SampleMessages.NOON, "a")).isPresent();
     assertThat(index.claim(series, SampleMessages.NOON, "b")).isEmpty();
-    assertThat(index.entriesOfAll(List.of(series.key()), 5)).containsExactly(series);
+    assertThat(index.entriesOfAll(List.of(series.key()), 5).orElseThrow()).containsExactly(series);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.delayline.ops;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,7 +18,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,7 @@ class ImportIT {
           .contains("Messages: 3 for " + orders, "at once: 1.", "0 known, 3 absent");
       assertThat(cli.run(0, send(lines) + " --if-absent"))
           .contains("Sent 2 records", "3 known, 2 absent");
+      assertThat(cli.run(1, send(lines))).contains("sent before", "Nothing was sent");
       cli.run(0, "cancel " + orders + " --id cancelled");
       assertThat(cli.run(0, send(lines) + " --if-absent --dry-run")).contains("5 known, 0 absent");
 
@@ -61,6 +65,38 @@ class ImportIT {
           .containsPattern("(?s)PARKED.*right")
           .containsOnlyOnce("PARKED in the table");
       assertThat(cli.run("find " + orders + " --id cancelled").output()).doesNotContain("PARKED");
+    }
+  }
+
+  @Test
+  void aCorrectionRevivesNothingThatIsCancelledMeanwhile(OpsTestDeployment deployment)
+      throws Exception {
+    try (Site site = PromotedSite.in(deployment.world(), "race");
+        var application = site.kafka().producer(Map.of())) {
+      String orders = site.target("orders", 1);
+      site.awaitServing(
+          List.of(site.start(Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on"))));
+      InProcessCli cli = onceCancelsAreOn(site);
+      String send =
+          send(
+              IntStream.range(0, 40)
+                  .mapToObj(i -> line(orders, "r" + i, "\"time\":\"3d\""))
+                  .toList());
+      cli.run(0, send);
+      cli.run(0, send + " --if-absent"); // waits for the replica
+
+      var correction =
+          CompletableFuture.supplyAsync(() -> cli.run(0, send + " --if-pending --rate 10"));
+      for (int i = 0; i < 40; i++) {
+        var cancel = new ProducerRecord<>(site.delayTopic(), "k".getBytes(UTF_8), new byte[0]);
+        Map.of("delay-topic", orders, "delay-id", "r" + i, "delay-cancel", "true")
+            .forEach((name, value) -> cancel.headers().add(name, value.getBytes(UTF_8)));
+        application.send(cancel).get();
+        Thread.sleep(100);
+      }
+      correction.get();
+
+      assertThat(export(cli)).isEmpty();
     }
   }
 
@@ -83,6 +119,7 @@ class ImportIT {
           send(
               List.of(
                   line(orders, "delivered", "\"time\":\"0s\""),
+                  line(orders, "", "\"time\":\"5d\""),
                   line(orders, "short", "\"time\":\"14m\""),
                   line(orders, "long", "\"time\":\"30d\",\"spread\":\"1h\""),
                   line(orders, "cancelled", "\"time\":\"3d\""),
@@ -95,7 +132,7 @@ class ImportIT {
           "{\"topic\":\"%s\",\"id\":\"daily\",\"value\":\"v\",\"for\":\"2h\",\"headers\":{\"delay-replaces\":\"%s\"}}";
       cli.run(0, send(List.of(move.formatted(orders, start))));
       assertThat(cli.run(0, "pending --key k --to 30m")).contains("short", "1 shown");
-      cli.run(0, "export");
+      assertThat(cli.run(0, send(export(cli)) + " --if-absent")).contains("Sent 0 records");
       relay.stop();
       cli.run(0, send(List.of(line(orders, "unread", "\"time\":\"10m\""))));
 
@@ -103,6 +140,8 @@ class ImportIT {
       assertThat(exported)
           .extracting(line -> QueryJson.MAPPER.readTree(line).get("id").asText())
           .startsWith("daily", "daily", "daily")
+          .hasSize(9)
+          .filteredOn(id -> !id.startsWith(old.delayTopic()))
           .containsExactlyInAnyOrder(
               "daily", "daily", "daily", "daily", "short", "long", "retry", "unread");
 
@@ -111,7 +150,8 @@ class ImportIT {
 
       fresh.awaitServing(List.of(fresh.start(settings)));
       InProcessCli next = onceCancelsAreOn(fresh);
-      next.run(0, send(exported));
+      next.run(0, send(exported) + " --if-absent --deliver-now");
+      assertThat(next.run(0, send(exported) + " --if-absent")).contains("Sent 0 records");
       assertThat(export(next)).containsExactlyInAnyOrderElementsOf(exported);
     }
   }

@@ -45,6 +45,8 @@ final class ConfigFile {
   private static final Pattern OPEN_QUOTE =
       Pattern.compile("(?s)'(?:[^']++|'\\\\'')*+|\"(?:[^\"\\\\]++|\\\\.?)*+");
 
+  private static final Pattern FURTHER_ASSIGNMENT = Pattern.compile("\\h[A-Z_][A-Z\\d_]*+=");
+
   private ConfigFile() {}
 
   /**
@@ -92,9 +94,20 @@ final class ConfigFile {
               .orElseThrow(() ->
                   unreadable(
                       file, "has a quote on line %d that is never closed".formatted(number)));
+      if (parts.group("export") != null && hasFurtherAssignment(text)) {
+        throw unreadable(
+            file,
+            "sets several variables on line %d. Put each on a line of its own, or the value in quotes"
+                .formatted(number));
+      }
       settings.add(new ConfigLine(number, name, value(name, text, parts.group("export") != null)));
     }
     return settings;
+  }
+
+  private static boolean hasFurtherAssignment(String value) {
+    return !QUOTED.matcher(value).matches()
+        && FURTHER_ASSIGNMENT.matcher(value.replaceFirst("\\h#.*", "")).find();
   }
 
   /** Whether the line has no value. A line of Base64 can end with equals signs. */

@@ -41,7 +41,7 @@ public record ResilientIdIndexStore(SeriesStore delegate, StoreCaller table)
   }
 
   @Override
-  public List<IndexEntry> entriesOfAll(List<IndexKey> keys, int limit) {
+  public Optional<List<IndexEntry>> entriesOfAll(List<IndexKey> keys, int limit) {
     return table.get(
         ExternalCall.READ_SEVERAL_IDS, Policy.BRIEF, () -> delegate.entriesOfAll(keys, limit));
   }

@@ -121,6 +121,16 @@ class ConfigSourcesTest {
         "has a quote on line 2 that is never closed");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"a DELAYLINE_LEAD=3s", "'a' DELAYLINE_LEAD='3s'", "a; export B=2"})
+  void refusesSeveralVariablesInOneExport(String rest) throws IOException {
+    assertRefused(
+        Files.writeString(folder.resolve("a"), "export DELAYLINE_TOPIC=" + rest),
+        "sets several variables on line 1. Put each on a line of its own, or the value in quotes");
+    assertThat(load("export DELAYLINE_KAFKA_A='a B=2' # C=3", Map.of()).settings())
+        .containsValue("a B=2");
+  }
+
   @Test
   void refusesAnEndlessFileAtOnce() {
     assertRefused(Path.of("/dev/zero"), "is larger than 1 MiB. Name a file of settings");

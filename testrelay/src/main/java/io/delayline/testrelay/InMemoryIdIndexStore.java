@@ -75,8 +75,9 @@ final class InMemoryIdIndexStore implements SeriesStore {
   }
 
   @Override
-  public synchronized List<IndexEntry> entriesOfAll(List<IndexKey> keys, int limit) {
-    return keys.stream().flatMap(key -> entriesOf(key, limit).stream()).limit(limit).toList();
+  public synchronized Optional<List<IndexEntry>> entriesOfAll(List<IndexKey> keys, int limit) {
+    return Optional.of(
+        keys.stream().flatMap(key -> entriesOf(key, limit).stream()).limit(limit).toList());
   }
 
   @Override

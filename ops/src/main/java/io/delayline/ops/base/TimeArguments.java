@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
  * and {@code in 2h} mean the same in every argument.
  */
 public final class TimeArguments {
-  /** A spreadsheet's form, with fewer digits than epoch milliseconds have. */
-  private static final Pattern ROUNDED = Pattern.compile("\\d(?:\\.\\d{1,11})?E\\+\\d+");
+  /** A spreadsheet's form with fewer digits than epoch milliseconds have, or the six of printf. */
+  private static final Pattern ROUNDED =
+      Pattern.compile("\\d(?:\\.\\d{1,11})?E\\+\\d+|\\d(?:\\.\\d{1,5})?[eE]\\+?\\d+");
 
   private static final Pattern ABBREVIATION =
       Pattern.compile("(?i)(?<![a-z/])([a-z]{2,3}t)\\b(?<!sat|oct|sept)");

@@ -30,7 +30,8 @@ final class RecordOptions {
 
   @Option(
       names = "--deliver-now",
-      description = "Accept an --until that is over a minute past, and so deliver at once.")
+      description =
+          "Accept an --until or a line's time that is over a minute past, and so deliver at once.")
   private boolean deliverNow;
 
   @Mixin private RepeatOptions repeat = new RepeatOptions();
@@ -93,6 +94,10 @@ final class RecordOptions {
     }
     return new OutgoingRecord(
         target, dueHeader, id, partition, key == null ? null : key.getBytes(UTF_8), null, others);
+  }
+
+  boolean deliverNow() {
+    return deliverNow;
   }
 
   RecordValueOptions payload() {

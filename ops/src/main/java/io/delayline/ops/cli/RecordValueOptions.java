@@ -1,6 +1,7 @@
 package io.delayline.ops.cli;
 
 import io.delayline.model.PrintableText;
+import io.delayline.ops.action.send.SendInput;
 import io.delayline.ops.action.send.StopSignal;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -56,19 +58,32 @@ final class RecordValueOptions {
     }
   }
 
-  /** Opens the file, or else standard input, for --lines and --jsonl. */
-  InputStream openLines(StopSignal stop) {
+  /** Returns the file, or else standard input, for --lines and --jsonl. The signal closes it. */
+  SendInput.Bytes openLines(StopSignal stop) throws IOException {
     if (value != null || tombstone) {
       throw new IllegalArgumentException(
           "--lines and --jsonl read the values from the input. Remove --value or --tombstone.");
     }
     // Unlike System.in, a channel can be closed while a read waits.
-    return namedFile()
-        .map(path -> stop.guard(open(path), !Files.isRegularFile(path)))
-        .orElseGet(() ->
-            stop.guard(
-                Channels.newInputStream(new FileInputStream(FileDescriptor.in).getChannel()),
-                true));
+    SeekableByteChannel channel =
+        namedFile()
+            .map(RecordValueOptions::channel)
+            .orElseGet(() -> new FileInputStream(FileDescriptor.in).getChannel());
+    boolean isFile = Files.isRegularFile(namedFile().orElse(Path.of("/dev/stdin")));
+    InputStream in = stop.guard(Channels.newInputStream(channel), !isFile);
+    long start = isFile ? channel.position() : 0;
+    return new SendInput.Bytes(
+        () -> {
+          try {
+            if (isFile) {
+              channel.position(start);
+            }
+            return in;
+          } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the input again.", e);
+          }
+        },
+        isFile);
   }
 
   /** Returns the file, unless it stands for standard input. */
@@ -78,12 +93,16 @@ final class RecordValueOptions {
   }
 
   static InputStream open(Path file) {
+    return Channels.newInputStream(channel(file));
+  }
+
+  private static SeekableByteChannel channel(Path file) {
     String name = PrintableText.sanitize(file.toString(), 1_000);
     try {
       if (Files.isDirectory(file)) {
         throw new IllegalStateException("'%s' is a directory. Name a file.".formatted(name));
       }
-      return Files.newInputStream(file);
+      return Files.newByteChannel(file);
     } catch (NoSuchFileException e) {
       throw new IllegalArgumentException("There is no file '" + name + "'. Correct the path.", e);
     } catch (IOException e) {

@@ -16,7 +16,6 @@ import io.delayline.ops.cli.text.SendText;
 import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.ops.wiring.SendWiring;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,8 +54,10 @@ import picocli.CommandLine.Option;
                        Like the arguments of the same name. "" counts as absent.
 
         Input can have any size, with lines up to 32 MiB. It can use LF, CRLF or CR,
-        and UTF-8, or UTF-16 with a byte order mark. After a bad line, a Kafka failure
-        or Ctrl-C, send prints the --from-line with which to continue.
+        and UTF-8, or UTF-16 with a byte order mark. A file is checked completely
+        before its first line is sent. After a bad line in a pipe, a Kafka failure or
+        Ctrl-C, send prints the --from-line with which to continue. It stops if the
+        first 1,000 ids show that the input was sent before.
 
         A record that the relay will reject is still sent, with a warning and exit
         code 1. The prediction follows from the settings that the replicas have
@@ -110,7 +111,8 @@ final class SendCommand implements Callable<Integer> {
    * The JSON result. A dry run has sent nothing; any other run has no {@code dryRun}.
    *
    * @param topic empty if the lines name their own
-   * @param ids null unless the input has lines
+   * @param ids null unless the input has lines, or it is the dry run of a series
+   * @param refusal null unless the input was refused before its first line
    */
   record SendReport(
       String topic,
@@ -119,6 +121,7 @@ final class SendCommand implements Callable<Integer> {
       InputSummary summary,
       KnownIds.@Nullable IdCounts ids,
       @Nullable DryRunResult dryRun,
+      @Nullable DryRunResult refusal,
       List<String> warnings) {}
 
   @Override
@@ -131,11 +134,15 @@ final class SendCommand implements Callable<Integer> {
       if (!input.hasLines()) {
         return run(new SendInput.Copies(record.withValue(payload.bytes()), count), stop);
       }
-      try (InputStream in = payload.openLines(stop)) {
-        return run(
-            new SendInput.Lines(in, record, input.isJson(), input.fromLine(), input.condition()),
-            stop);
-      }
+      return run(
+          new SendInput.Lines(
+              payload.openLines(stop),
+              record,
+              input.isJson(),
+              input.fromLine(),
+              input.condition(),
+              recordOptions.deliverNow()),
+          stop);
     }
   }
 
@@ -155,25 +162,28 @@ final class SendCommand implements Callable<Integer> {
       SendOperation send =
           SendWiring.operation(
               ports, records, Optional.ofNullable(delayTopicOption), this::warn, progress::update);
-      SendFindings findings = dryRun ? send.dryRun(rate) : send.send(rate, stop);
-      report(findings, records.defaults());
+      SendFindings findings = dryRun ? send.dryRun() : send.send(rate, stop);
+      report(findings, records);
       return findings.succeeded() ? 0 : 1;
     }
   }
 
-  private void report(SendFindings findings, OutgoingRecord defaults) {
+  private void report(SendFindings findings, SendInput records) {
+    OutgoingRecord defaults = records.defaults();
     SendResult result = findings.result();
     DryRunResult checked = findings.dryRun();
     String delayTopic = String.join(", ", findings.delayTopics());
     var text = new SendText(result, delayTopic, defaults.target());
     KnownIds.IdCounts counts = findings.ids();
+    boolean isImport =
+        records instanceof SendInput.Lines each && (each.isJson() || each.bytes().isFile());
     List<String> effects =
         counts == null
             ? List.of()
-            : SendText.effects(findings.summary(), counts, input.condition());
+            : SendText.effects(findings.summary(), counts, input.condition(), isImport);
     List<String> lines = new ArrayList<>();
     if (checked != null) {
-      lines.addAll(SendText.dryRun(checked));
+      lines.addAll(SendText.dryRun(checked, counts == null ? 0 : counts.skipped()));
       lines.addAll(lines.size() - 1, effects);
     } else if (result.failure() == null) {
       lines.add(input.isJson() ? text.count() : text.withDueTimes(defaults.due()));
@@ -190,9 +200,13 @@ final class SendCommand implements Callable<Integer> {
             findings.summary(),
             counts,
             checked,
+            findings.refusal(),
             List.copyOf(warnings)),
         lines);
-    text.failure().forEach(System.err::println);
+    Optional.ofNullable(findings.refusal())
+        .map(SendText::refusal)
+        .orElseGet(text::failure)
+        .forEach(System.err::println);
   }
 
   private void warnOfUnreadInput() {

@@ -3,7 +3,9 @@ package io.delayline.ops.cli;
 import io.delayline.ops.action.send.LineRecords;
 import io.delayline.ops.action.send.SendCondition;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that read records from lines, and select among them. */
@@ -22,12 +24,15 @@ final class SendInputOptions {
       names = "--from-line",
       paramLabel = "N",
       description =
-          "Skip the lines before line N. Line numbers and the numbers of --id stay the same.")
-  private long fromLine = 1;
+          "Skip the lines before line N. Line numbers and the numbers of --id stay the same."
+              + " Also turns off the check for an input that was sent before.")
+  private @Nullable Long fromLine;
 
   @Option(
       names = "--if-absent",
-      description = "Skip each line whose id is known, even if it is cancelled or delivered.")
+      description =
+          "Skip each line whose id is known, even if it is cancelled or delivered. A purged id is"
+              + " absent.")
   private boolean ifAbsent;
 
   @Option(
@@ -41,7 +46,7 @@ final class SendInputOptions {
     if (Stream.of(lines, jsonl, count > 1).filter(given -> given).count() > 1) {
       throw new IllegalArgumentException("Give only one of --lines, --jsonl and --count.");
     }
-    if (fromLine < 1 || (fromLine > 1 && !hasLines())) {
+    if (fromLine != null && (fromLine < 1 || (fromLine > 1 && !hasLines()))) {
       throw new IllegalArgumentException(
           "--from-line counts from 1, and needs --lines or --jsonl.");
     }
@@ -59,8 +64,8 @@ final class SendInputOptions {
     return jsonl;
   }
 
-  long fromLine() {
-    return fromLine;
+  OptionalLong fromLine() {
+    return fromLine == null ? OptionalLong.empty() : OptionalLong.of(fromLine);
   }
 
   Optional<SendCondition> condition() {

@@ -1,14 +1,14 @@
 package io.delayline.ops.wiring;
 
+import io.delayline.ops.action.send.IdLookup;
 import io.delayline.ops.action.send.SendInput;
 import io.delayline.ops.action.send.SendOperation;
-import io.delayline.ops.action.send.TableIdLookup;
-import io.delayline.ops.fact.id.IdRecords;
 import io.delayline.ops.fact.id.IdStateReader;
 import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.table.Table;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,6 +29,7 @@ public final class SendWiring {
       Optional<String> delayTopic,
       Consumer<String> warnings,
       Consumer<String> progress) {
+    Instant start = ports.wall().instant();
     var _ =
         ports.producerCluster().settings(); // Reports a missing address before the table is read.
     Set<String> delayTopics =
@@ -38,21 +39,17 @@ public final class SendWiring {
     SettingsTimeline settings =
         input.mayHaveRequests() ? SettingsTimeline.forRequests(read) : read.get();
     Table table = input.condition().isPresent() ? ports.table().outlastingOutages() : ports.table();
-    var ids =
-        new IdStateReader(
-            table,
-            Withdrawals.forMany(table, ports.wall()),
-            new IdRecords(ports.cluster(), settings),
-            ports.wall(),
-            Duration.ZERO);
+    IdStateReader ids =
+        FindWiring.ids(
+            ports, table, settings, Withdrawals.forMany(table, ports.wall()), Duration.ZERO);
     var destination =
         new SendOperation.Destination(
             ports.producerCluster(),
             delayTopic,
             settings,
             ports.intakeWait(),
-            new TableIdLookup(ids),
-            ports.wall());
-    return new SendOperation(destination, input, warnings, progress);
+            new IdLookup(ids),
+            ports.host());
+    return new SendOperation(destination, input, start, warnings, progress);
   }
 }

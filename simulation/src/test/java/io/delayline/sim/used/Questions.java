@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -207,12 +208,19 @@ final class Questions {
   private Answer send(
       Question question, List<PlannedMessage> subject, SendCondition condition, String lines) {
     var defaults = new OutgoingRecord("", null, null, null, null, null, List.of());
-    var input = new SendInput.Lines(streamOf(lines), defaults, true, 1, Optional.of(condition));
+    var input =
+        new SendInput.Lines(
+            new SendInput.Bytes(() -> streamOf(lines), true),
+            defaults,
+            true,
+            OptionalLong.empty(),
+            Optional.of(condition),
+            false);
     List<String> notes = new CopyOnWriteArrayList<>();
     DryRunResult result =
         Objects.requireNonNull(
             SendWiring.operation(ports, input, Optional.empty(), notes::add, _ -> {})
-                .dryRun(0)
+                .dryRun()
                 .dryRun());
     result.errors().forEach(each -> notes.add(each.error()));
     return new Answer(question, at, subject, List.of(Long.toString(result.records())), notes);

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -51,10 +52,17 @@ public final class BulkSender {
   /** That of the last record. */
   private String delayTopic = "";
 
+  private BiConsumer<OutgoingRecord, RecordMetadata> onWritten = (_, _) -> {};
+
   public BulkSender(Producer<byte[], byte[]> producer, RecordChecker checker, StopSignal stop) {
     this.producer = producer;
     this.checker = checker;
     this.stop = stop;
+  }
+
+  /** Reports each acknowledged record, on the producer's thread. */
+  void onWritten(BiConsumer<OutgoingRecord, RecordMetadata> listener) {
+    onWritten = listener;
   }
 
   /**
@@ -112,6 +120,7 @@ public final class BulkSender {
             (metadata, error) -> {
               if (error == null) {
                 acks.succeed(index, line, metadata);
+                onWritten.accept(record, metadata);
               } else {
                 String cause = RecordWriter.describeFailure(produced.topic(), error);
                 acks.fail(index, line, cause, error instanceof RetriableException);

@@ -41,10 +41,10 @@ final class FirstLines {
 
   /** Returns the key's earlier line, or else notes this one. */
   Optional<First> add(String key, long line, int content) {
-    long hash = ByteBuffer.wrap(digest.digest(key.getBytes(UTF_8))).getLong() | Long.MIN_VALUE;
+    long hash = hash(key);
     int at = slotOf(hash);
     if (table[at] != 0) {
-      return Optional.of(new First(table[at + 1] >>> Integer.SIZE, (int) table[at + 1]));
+      return firstAt(at);
     }
     table[at] = hash;
     table[at + 1] = line << Integer.SIZE | Integer.toUnsignedLong(content);
@@ -52,6 +52,20 @@ final class FirstLines {
       grow();
     }
     return Optional.empty();
+  }
+
+  Optional<First> find(String key) {
+    return size == 0 ? Optional.empty() : firstAt(slotOf(hash(key)));
+  }
+
+  private Optional<First> firstAt(int at) {
+    return table[at] == 0
+        ? Optional.empty()
+        : Optional.of(new First(table[at + 1] >>> Integer.SIZE, (int) table[at + 1]));
+  }
+
+  private long hash(String key) {
+    return ByteBuffer.wrap(digest.digest(key.getBytes(UTF_8))).getLong() | Long.MIN_VALUE;
   }
 
   private int slotOf(long hash) {

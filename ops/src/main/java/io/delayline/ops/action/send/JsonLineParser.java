@@ -42,6 +42,8 @@ final class JsonLineParser {
 
   private static final Pattern ROUNDED_NUMBER = Pattern.compile("\\d[.,]\\d+E\\+\\d\\d");
 
+  private static final Pattern BYTEA = Pattern.compile("\\\\x[0-9a-f]{2,}+");
+
   /** A header of two bytes takes a hundred on the heap. */
   private static final int MAX_MEMBERS = 100_000;
 
@@ -82,6 +84,7 @@ final class JsonLineParser {
             "The field 'value' is missing. For a tombstone, write \"value\": null.");
       }
       warnOfFractions(fields, warnings);
+      warnOfBytea(fields, warnings);
       String id = text(fields, "id");
       String partition = text(fields, "partition");
       List<Header> headers =
@@ -123,7 +126,9 @@ final class JsonLineParser {
   private static String target(@Nullable String field, String argument) {
     if (field == null && argument.isEmpty()) {
       throw new BadInputException("The line has no topic. Add the field 'topic', or give TOPIC.");
-    } else if (field != null && !argument.isEmpty() && !field.equals(argument)) {
+    } else if (field != null
+        && !argument.isEmpty()
+        && !OutgoingRecord.plainTarget(field).equals(argument)) {
       throw new BadInputException(
           "The line is for the topic %s, but the command for %s. Remove the field or TOPIC."
               .formatted(PrintableText.quoted(field), PrintableText.quoted(argument)));
@@ -142,6 +147,17 @@ final class JsonLineParser {
       } else if (field != null && field.type() == JsonToken.VALUE_NUMBER_FLOAT) {
         warnings.accept(
             "The %s is a number with a fraction or an exponent. It is sent as written, so 17.0 does not match 17. Write it as a string."
+                .formatted(name));
+      }
+    }
+  }
+
+  private static void warnOfBytea(Map<String, Member> fields, Consumer<String> warnings) {
+    for (String name : List.of("value", "key")) {
+      Member field = fields.get(name);
+      if (field != null && field.text() != null && BYTEA.matcher(field.text()).matches()) {
+        warnings.accept(
+            "The %1$s looks like the hexadecimal text of a PostgreSQL bytea, and is sent as that text. For its bytes, write encode(COLUMN, 'base64') into %1$sBase64."
                 .formatted(name));
       }
     }
@@ -224,13 +240,18 @@ final class JsonLineParser {
     return switch (given.getFirst()) {
       case "for" -> DueHeaders.after(text);
       case "until" -> DueHeaders.at(text);
-      case "level" -> DueHeaders.level(text);
+      case "level" -> DueHeaders.level(withoutZeroFraction(text));
       default -> DueHeaders.afterOrAt(text);
     };
   }
 
+  /** A data frame writes a column of whole numbers with gaps like this. */
+  private static String withoutZeroFraction(String number) {
+    return number.indexOf('.') < 0 ? number : number.replaceFirst("(?<=\\d)\\.0+$", "");
+  }
+
   private static int partition(String text) {
-    long number = WholeNumberParser.parse(text).orElse(-1);
+    long number = WholeNumberParser.parse(withoutZeroFraction(text)).orElse(-1);
     if (number < 0 || number > Integer.MAX_VALUE) {
       throw new BadInputException(
           PrintableText.quoted(text) + " is not a partition; the first partition is 0.");
@@ -291,12 +312,10 @@ final class JsonLineParser {
       throw new BadInputException("Give either '%s' or '%sBase64'.".formatted(name, name));
     }
     try {
-      return Base64.getDecoder().decode(base64);
+      return Base64.getDecoder().decode(base64.replace("\n", "").replace("\r", ""));
     } catch (IllegalArgumentException e) {
       throw new BadInputException(
-          "The field '%sBase64' is invalid. Write standard Base64, without line breaks."
-              .formatted(name),
-          e);
+          "The field '%sBase64' is invalid. Write standard Base64.".formatted(name), e);
     }
   }
 

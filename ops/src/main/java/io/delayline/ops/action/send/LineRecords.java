@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,7 @@ public final class LineRecords implements RecordSource {
   private final long firstLine;
   private final Consumer<String> warnings;
   private final Set<String> warned = new HashSet<>();
+  private @Nullable Predicate<OutgoingRecord> earlierLines;
   private long records;
   private long emptyLines;
   private boolean foundRecord;
@@ -79,7 +81,7 @@ public final class LineRecords implements RecordSource {
         foundRecord = true;
         return Optional.of(toRecord(line, defaults.numbered(++records, line)));
       } else {
-        records++;
+        passOver(line, ++records);
       }
     }
     if (!foundRecord) {
@@ -92,6 +94,26 @@ public final class LineRecords implements RecordSource {
       warnings.accept("Empty lines were skipped: " + emptyLines + ".");
     }
     return Optional.empty();
+  }
+
+  /** Passes the valid JSON lines before the first line to a listener, until it returns false. */
+  void onEarlierLine(Predicate<OutgoingRecord> listener) {
+    earlierLines = json ? listener : null;
+  }
+
+  private void passOver(byte[] line, long number) {
+    try {
+      if (earlierLines != null
+          && !earlierLines.test(
+              JsonLineParser.parse(line, defaults.numbered(number, line), _ -> {}))) {
+        earlierLines = null;
+        warnings.accept(
+            "The ids from line %d to --from-line do not fit into the heap. If one of them has a further line, --if-absent skips that."
+                .formatted(lines.number()));
+      }
+    } catch (BadInputException _) {
+      // It was not sent.
+    }
   }
 
   /** Is never before the first line, so that the advice after a failure repeats no record. */

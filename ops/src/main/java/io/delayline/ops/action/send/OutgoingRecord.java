@@ -40,6 +40,17 @@ public record OutgoingRecord(
     List<Header> headers,
     boolean isNumbered) {
 
+  /** The relay ignores blanks and quotes around a target. */
+  public OutgoingRecord {
+    target = plainTarget(target);
+  }
+
+  static String plainTarget(String text) {
+    return text.isEmpty()
+        ? text
+        : HeaderNormalizer.normalize(List.of(Header.of(HeaderNames.TOPIC, text))).getFirst().text();
+  }
+
   public OutgoingRecord(
       String target,
       @Nullable Header due,
@@ -64,7 +75,7 @@ public record OutgoingRecord(
 
   /** Returns a record that first cancels the id's pending messages. */
   OutgoingRecord asReplacement() {
-    if (isSeries() || has(HeaderNames.REPLACES) || has(HeaderNames.CANCEL)) {
+    if (isRequest()) {
       return this;
     }
     List<Header> all = new ArrayList<>(headers);
@@ -87,11 +98,16 @@ public record OutgoingRecord(
 
   /** Whether the record only schedules one message, whose {@code delayed-id} begins with its id. */
   boolean isPlainMessage() {
-    return headers.isEmpty()
-        || !(isSeries()
-            || has(HeaderNames.REPLACES)
-            || has(HeaderNames.CANCEL)
-            || has(HeaderNames.RETRY));
+    return !isRequest() && !has(HeaderNames.RETRY);
+  }
+
+  /** Whether the record cancels or replaces what its id has, as a series does too. */
+  boolean isRequest() {
+    return !headers.isEmpty() && (isSeries() || has(HeaderNames.REPLACES) || isCancel());
+  }
+
+  boolean isCancel() {
+    return has(HeaderNames.CANCEL);
   }
 
   private boolean has(String header) {

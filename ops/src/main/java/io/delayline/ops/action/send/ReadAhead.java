@@ -1,11 +1,13 @@
 package io.delayline.ops.action.send;
 
 import io.delayline.ops.base.BadInputException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadAhead {
   private static final int MAX_KIB = 16 << 10;
+  private static final Duration FILL_TIME = Duration.ofSeconds(1);
 
   /** What {@link RecordSource#next} has returned or thrown. The last line has neither. */
   record Line(long number, @Nullable OutgoingRecord record, @Nullable RuntimeException error) {
+    private boolean hasId() {
+      return record != null && record.indexKey().isPresent();
+    }
+
     private int kib() {
       return record == null ? 1 : (int) Math.min(MAX_KIB, 1 + record.size() / 1_024);
     }
@@ -61,17 +68,27 @@ final class ReadAhead {
     }
   }
 
-  /** Waits for a line, and returns it with those that are ready too. */
-  List<Line> take(int max) {
+  /**
+   * Waits for a line, and returns it with those that are ready too.
+   *
+   * @param fills whether to wait briefly for more, if that line has an id
+   */
+  List<Line> take(int max, boolean fills) {
     List<Line> batch = new ArrayList<>();
     try {
-      batch.add(lines.take());
+      Line line = lines.take();
+      long deadline = System.nanoTime() + (fills && line.hasId() ? FILL_TIME.toNanos() : 0);
+      for (int kib = 0; line != null; ) {
+        batch.add(line);
+        kib += line.kib();
+        room.release(line.kib());
+        long wait = line.record() == null ? 0 : deadline - System.nanoTime();
+        line = batch.size() < max && kib < MAX_KIB ? lines.poll(wait, TimeUnit.NANOSECONDS) : null;
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new BadInputException.UnreadableInputException("The command was interrupted.", e);
     }
-    lines.drainTo(batch, max - 1);
-    room.release(batch.stream().mapToInt(Line::kib).sum());
     return batch;
   }
 }

@@ -1,6 +1,7 @@
 package io.delayline.ops.action.send;
 
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
+import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
@@ -52,6 +53,8 @@ public final class RecordChecker {
   private final Map<RejectReason, Long> doubts = new EnumMap<>(RejectReason.class);
   private final Set<String> printedOnce = new HashSet<>();
   private boolean hasCertainRejection;
+  private Optional<Instant> start = Optional.empty();
+  private long checkedLines = -1;
 
   /**
    * @param delayTopics returns the delay topic of a target
@@ -74,17 +77,45 @@ public final class RecordChecker {
     this.warnings = warnings;
   }
 
+  /** Makes a message bad if it was due over a minute before this time. */
+  RecordChecker refusingPastTimes(Instant commandStart) {
+    start = Optional.of(commandStart);
+    return this;
+  }
+
+  /** Spares the lines up to this one a second check, in the second pass over a file. */
+  void trustUpTo(long line) {
+    checkedLines = line;
+  }
+
+  boolean refuses(OutgoingRecord record) {
+    try {
+      var _ = check(replaces ? record.asReplacement() : record, 0);
+      return false;
+    } catch (BadInputException _) {
+      return true;
+    }
+  }
+
   /**
    * Returns the record as a replica would read it.
    *
-   * @throws BadInputException if the delay topic would certainly refuse it, or if it would replace
-   *     a message with one that cannot arrive
+   * @throws BadInputException if the delay topic would certainly refuse it, if its time is past, or
+   *     if it would replace a message with one that cannot arrive
    */
   SourceRecord check(OutgoingRecord record, long line) {
-    requireClearTimes(record);
     String topic = delayTopics.apply(record.target());
     Instant now = wall.instant().truncatedTo(ChronoUnit.MILLIS);
     SourceRecord draft = record.asRead(new RecordOrigin(topic, 0, 0), now);
+    if (line > checkedLines) {
+      check(record, draft, line);
+    }
+    return draft;
+  }
+
+  private void check(OutgoingRecord record, SourceRecord draft, long line) {
+    requireClearTimes(record);
+    Instant now = draft.timestamp();
     Optional<String> refusal = forecast.checkWrite(draft);
     if (refusal.isPresent()) {
       throw new BadInputException(refusal.get());
@@ -97,10 +128,10 @@ public final class RecordChecker {
     boolean mayKeepLast = mayKeepLastOccurrence(draft, series, now);
     if (replaces) {
       requireArrival(expected, isOver && !mayKeepLast);
-      decoded.messageToDeliver().ifPresent(message -> requireFuture(message.due(), now));
     } else if (isOver) {
       warnOnce(mayKeepLast ? SERIES_MAY_BE_OVER : SERIES_IS_OVER, line);
     }
+    decoded.messageToDeliver().filter(_ -> !record.isSeries()).ifPresent(this::requireFuture);
     if (expected.filter(each -> each.reason() != RejectReason.TARGET_UNKNOWN).isEmpty()) {
       decoded.messageToDeliver().ifPresent(message -> summary.add(message, record.isSeries()));
     }
@@ -114,11 +145,10 @@ public final class RecordChecker {
     series.flatMap(TimeZoneRules::signWarning).filter(printedOnce::add).ifPresent(warnings);
     if (record.key() == null
         && HeaderNormalizer.contains(draft.headers(), HeaderNames.ID)
-        && !hasExportedId(record, topic)
+        && !hasExportedId(record, draft.origin().topic())
         && printedOnce.add(NO_KEY)) {
       warnings.accept(NO_KEY);
     }
-    return draft;
   }
 
   /** An interval without a start keeps the times of the running series. */
@@ -145,11 +175,11 @@ public final class RecordChecker {
     }
   }
 
-  private static void requireFuture(Instant due, Instant now) {
-    if (new NewDueTime(due, now).isPast()) {
+  private void requireFuture(DelayedMessage message) {
+    if (start.filter(time -> new NewDueTime(message.due(), time).isPast()).isPresent()) {
       throw new BadInputException(
-          "The time %s has passed, which means a delivery at once. Correct it, or write \"for\": \"0s\"."
-              .formatted(due));
+          "The time %s has passed, which means a delivery at once. Correct it, write \"for\": \"0s\", or add --deliver-now."
+              .formatted(message.due()));
     }
   }
 

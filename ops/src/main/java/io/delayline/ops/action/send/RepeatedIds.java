@@ -3,33 +3,44 @@ package io.delayline.ops.action.send;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.model.PrintableText;
 import io.delayline.ops.base.BadInputException;
+import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Refuses a line that would undo an earlier line of the same input, or be taken for its duplicate.
  */
-public final class RepeatedIds implements RecordSource {
+final class RepeatedIds implements RecordSource {
+  /** The lowest bits of the content of an id's first line. */
+  private static final int IS_SERIES = 1;
+
+  private static final int HAS_FIXED_TIME = 2;
+
   private final RecordSource source;
   private final Optional<SendCondition> condition;
   private final FirstLines firstLines;
-  private final Consumer<String> warnings;
-  private boolean hasWarned;
+  private final LongConsumer onFullHeap;
+  private boolean isFull;
 
-  public RepeatedIds(
-      RecordSource source, Optional<SendCondition> condition, Consumer<String> warnings) {
-    this(source, condition, new FirstLines(Runtime.getRuntime().maxMemory() / 2), warnings);
-  }
-
+  /**
+   * @param onFullHeap receives the first line that is not compared with the others
+   */
   RepeatedIds(
       RecordSource source,
       Optional<SendCondition> condition,
       FirstLines firstLines,
-      Consumer<String> warnings) {
+      LongConsumer onFullHeap) {
     this.source = source;
     this.condition = condition;
     this.firstLines = firstLines;
-    this.warnings = warnings;
+    this.onFullHeap = onFullHeap;
+  }
+
+  static BadInputException heapIsFull(long line) {
+    return new BadInputException.UnreadableInputException(
+        "The ids from line %d on do not fit into the heap. Continue with --from-line, or raise -Xmx in JAVA_OPTS."
+            .formatted(line),
+        null);
   }
 
   @Override
@@ -53,9 +64,13 @@ public final class RepeatedIds implements RecordSource {
       return;
     }
     String id = PrintableText.quoted(key.get().delayId());
-    int content = record.contentHash();
+    Optional<Instant> fixedDue = record.fixedDue();
+    int content =
+        record.contentHash() << 2
+            | (record.isSeries() ? IS_SERIES : 0)
+            | (fixedDue.isPresent() ? HAS_FIXED_TIME : 0);
     Optional<FirstLines.First> sameId = firstLines.add(key.get().toString(), line(), content);
-    if (sameId.isPresent() && condition.isPresent()) {
+    if (sameId.isPresent() && condition.isPresent() && !mayFollow(sameId.get(), content)) {
       throw new BadInputException(
           "The id %s is on line %d too, so %s could not tell the two apart. Give each line its own id, or send the input without that option."
               .formatted(id, sameId.get().line(), condition.get()));
@@ -66,8 +81,7 @@ public final class RepeatedIds implements RecordSource {
               .formatted(sameId.get().line(), id));
     }
     Optional<FirstLines.First> sameTime =
-        record
-            .fixedDue()
+        fixedDue
             .filter(_ -> record.isPlainMessage())
             .flatMap(due -> firstLines.add(key.get() + " " + due, line(), content));
     if (sameTime.filter(first -> first.content() != content).isPresent()) {
@@ -77,18 +91,18 @@ public final class RepeatedIds implements RecordSource {
     }
   }
 
+  /** An export has such lines, which {@link FurtherLines} tells apart by their times. */
+  private boolean mayFollow(FirstLines.First first, int content) {
+    int kinds = condition.get() == SendCondition.IF_ABSENT ? IS_SERIES | HAS_FIXED_TIME : IS_SERIES;
+    return (first.content() & kinds) != 0
+        && (content & (IS_SERIES | HAS_FIXED_TIME)) == HAS_FIXED_TIME;
+  }
+
   private boolean hasRoom() {
-    if (firstLines.hasRoom()) {
-      return true;
+    if (!isFull && !firstLines.hasRoom()) {
+      isFull = true;
+      onFullHeap.accept(line());
     }
-    String cause = "The ids from line %d on do not fit into the heap".formatted(line());
-    if (condition.isPresent()) {
-      throw new BadInputException.UnreadableInputException(
-          cause + ". Continue with --from-line, or raise -Xmx in JAVA_OPTS.", null);
-    } else if (!hasWarned) {
-      hasWarned = true;
-      warnings.accept(cause + ", and are not compared with each other.");
-    }
-    return false;
+    return !isFull;
   }
 }

@@ -4,6 +4,8 @@ import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /** What a send reads its records from. */
 public sealed interface SendInput {
@@ -14,17 +16,26 @@ public sealed interface SendInput {
   record Copies(OutgoingRecord defaults, int count) implements SendInput {}
 
   /**
+   * The bytes of the lines.
+   *
+   * @param isFile whether each call of {@code stream} begins at the first line again
+   */
+  record Bytes(Supplier<InputStream> stream, boolean isFile) {}
+
+  /**
    * One record for each line.
    *
-   * @param fromLine the first line to use, from 1
+   * @param fromLine the first line to use, from 1. If it is given, lines may be sent again.
    * @param condition empty to send every line
+   * @param deliverNow whether a line may have a time that is past
    */
   record Lines(
-      InputStream in,
+      Bytes bytes,
       OutgoingRecord defaults,
       boolean isJson,
-      long fromLine,
-      Optional<SendCondition> condition)
+      OptionalLong fromLine,
+      Optional<SendCondition> condition,
+      boolean deliverNow)
       implements SendInput {}
 
   default Optional<SendCondition> condition() {

@@ -40,7 +40,7 @@ public record SendResult(
   /**
    * The first record that was not sent.
    *
-   * @param line null unless the input has lines
+   * @param line null unless the input has lines, and if it was refused before its first line
    * @param resumable whether exactly the records before this one were sent
    * @param maybeSentToLine if not resumable, the last line that may have been sent
    */

@@ -55,6 +55,10 @@ public final class StopSignal implements AutoCloseable {
 
   void raise() {
     raised.countDown();
+    closeInput();
+  }
+
+  private void closeInput() {
     try {
       input.close();
     } catch (IOException e) {
@@ -78,5 +82,6 @@ public final class StopSignal implements AutoCloseable {
   @Override
   public void close() {
     reported.countDown();
+    closeInput();
   }
 }

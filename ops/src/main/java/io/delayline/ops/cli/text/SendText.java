@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Renders the result of {@code send}. */
 public record SendText(SendResult result, String delayTopic, String target) {
   private static final int SHOWN_TARGETS = 10;
+  private static final int SHOWN_BAD_LINES = 10;
 
   /** Describes a complete send whose records have different due times. */
   public String count() {
@@ -118,9 +119,16 @@ public record SendText(SendResult result, String delayTopic, String target) {
             .formatted(line));
   }
 
-  /** Says what the lines of an input schedule, and how many of their ids were known. */
+  /**
+   * Says what the lines of an input schedule, and how many of their ids were known.
+   *
+   * @param isImport whether somebody may send the same input again by mistake
+   */
   public static List<String> effects(
-      InputSummary summary, KnownIds.IdCounts ids, Optional<SendCondition> condition) {
+      InputSummary summary,
+      KnownIds.IdCounts ids,
+      Optional<SendCondition> condition,
+      boolean isImport) {
     List<String> lines = new ArrayList<>();
     if (summary.firstDue() != null) {
       String targets =
@@ -145,35 +153,61 @@ public record SendText(SendResult result, String delayTopic, String target) {
     if (ids.known() + ids.absent() > 0) {
       lines.add(describe(ids, condition));
     }
+    if (isImport && ids.unrecognizable() > 0) {
+      lines.add(
+          "Lines that cannot be checked for repeats, because they have no id or are due within seconds: %d."
+              .formatted(ids.unrecognizable()));
+    }
     return lines;
   }
 
   private static String describe(KnownIds.IdCounts ids, Optional<SendCondition> condition) {
     String counts =
-        "Ids: %d known, %d absent%s."
+        "Ids: %d known, %d absent%s%s."
             .formatted(
                 ids.known(),
                 ids.absent(),
-                ids.notLookedUp() > 0 ? ", %d not looked up".formatted(ids.notLookedUp()) : "");
+                unlessZero(" (%d of them purged)", ids.purged()),
+                unlessZero(", %d not looked up", ids.notLookedUp()));
     if (condition.isEmpty()) {
       return counts
-          + (ids.known() == 0
+          + (ids.known() == ids.replacing()
               ? ""
-              : " A known id gets a further message, unless you give --if-absent or --if-pending.");
+              : " A known id gets a further message, unless you give --if-absent or --if-pending.")
+          + unlessZero(
+              " Series and requests with a known id: %d. A series replaces everything that waits"
+                  + " with its id, and a request what it names.",
+              ids.replacing());
     }
-    return "%s Lines that %s skips: %d.%s"
-        .formatted(
-            counts,
-            condition.get(),
-            ids.skipped(),
-            ids.almostDue() == 0
-                ? ""
-                : " Of those, too close to their due time to be replaced: %d."
-                    .formatted(ids.almostDue()));
+    return "%s Lines that %s skips: %d.".formatted(counts, condition.get(), ids.skipped())
+        + unlessZero(" Of those, too close to their due time to be replaced: %d.", ids.almostDue())
+        + unlessZero(" Of those, unable to replace what waits: %d.", ids.notReplaceable());
   }
 
-  /** Lists the bad lines, followed by the totals. */
-  public static List<String> dryRun(DryRunResult run) {
+  private static String unlessZero(String text, long count) {
+    return count == 0 ? "" : text.replace("%d", Long.toString(count));
+  }
+
+  /** Says why an input was refused before its first line. */
+  public static List<String> refusal(DryRunResult check) {
+    List<String> lines = new ArrayList<>();
+    check.errors().stream()
+        .limit(SHOWN_BAD_LINES)
+        .forEach(bad -> lines.add(error(bad.line(), bad.error())));
+    lines.add(
+        "Nothing was sent. Bad lines: %d.%s"
+            .formatted(
+                check.badLines(),
+                check.badLines() > SHOWN_BAD_LINES ? " --dry-run lists more." : ""));
+    return lines;
+  }
+
+  /**
+   * Lists the bad lines, followed by the totals.
+   *
+   * @param skipped the lines that a condition has left out
+   */
+  public static List<String> dryRun(DryRunResult run, long skipped) {
     List<String> lines = new ArrayList<>();
     run.errors().forEach(bad -> lines.add(error(bad.line(), bad.error())));
     if (run.badLines() > run.errors().size()) {
@@ -188,7 +222,7 @@ public record SendText(SendResult result, String delayTopic, String target) {
     }
     lines.add(
         "Nothing was sent. Readable records: %d. Bad lines: %d."
-            .formatted(run.records(), run.badLines()));
+            .formatted(run.records() + skipped, run.badLines()));
     return lines;
   }
 

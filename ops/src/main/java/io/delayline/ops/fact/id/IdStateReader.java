@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -163,6 +164,11 @@ public record IdStateReader(
     }
     requireIndexed(topic);
     return read(meanings).series();
+  }
+
+  /** Returns all entries of each of many different ids, or at least its latest {@code limit}. */
+  public Map<IndexKey, IdIndexQuery.Entries> latestEntries(List<IndexKey> keys, int limit) {
+    return IdIndexQuery.ofAll(table.stores().idIndex(), keys, limit);
   }
 
   private IdIndexQuery index() {

@@ -236,7 +236,7 @@ class BulkSenderTest {
         VALID + tooLarge + (VALID + "bad\n").repeat(150) + "{\"value\":1,\"partition\":9}";
     RecordChecker checker = checker();
 
-    List<String> lines = SendText.dryRun(DryRunResult.of(source(input), checker, _ -> {}));
+    List<String> lines = SendText.dryRun(DryRunResult.of(source(input), checker, _ -> {}), 0);
 
     assertThat(lines.getFirst()).startsWith("Line 2: ").contains("too large");
     assertThat(lines.get(99)).startsWith("Line 200: The line is not a JSON object.");
@@ -282,7 +282,10 @@ class BulkSenderTest {
 
     assertThat(
             SendText.effects(
-                checker.summary(), new KnownIds.IdCounts(1, 0, 0, 0, 0), Optional.empty()))
+                checker.summary(),
+                new KnownIds.IdCounts(1, 0, 0, 0, 0, 0, 0, 0, 0),
+                Optional.empty(),
+                true))
         .satisfiesExactly(
             line -> assertThat(line).isEqualTo("Messages: 100 for orders. Series among them: 1."),
             line -> assertThat(line).contains("from 2025-03-01T09:00:00Z").endsWith("at once: 30."),
@@ -326,8 +329,10 @@ class BulkSenderTest {
     var forecast =
         new RejectionForecast(
             rules.apply(settings), kafka, name -> name.equals("delay") ? delayTopic : target);
-    return new RecordChecker(
-        forecast, _ -> "delay", replaces, 1, warnings::add, InstantSource.system());
+    var checker =
+        new RecordChecker(
+            forecast, _ -> "delay", replaces, 1, warnings::add, InstantSource.system());
+    return replaces ? checker.refusingPastTimes(Instant.now()) : checker;
   }
 
   /** The relay falls back to gzip, and the broker converts a batch to the topic's compression. */

@@ -147,6 +147,7 @@ class LineRecordsTest {
           {"value":"x","time":"3d","every":"","cron":"","id":"","headers":""} | k x delay-for=3d delay-id=x-1 h=0
           {"value":"a","valueBase64":"","key":"","topic":"t","partition":""} | ' a delay-for=1s delay-id=x-1 h=0'
           {"value":null,"valueBase64":"Yg=="}           | k b delay-for=1s delay-id=x-1 h=0
+          {"valueBase64":"YW\\nJj\\r\\n","partition":0.0} | k abc delay-for=1s delay-id=x-1 delay-partition=0 h=0
           {"value":1,"level":3,"headers":{"a":1,"a":"2"}} | k 1 delay-level=3 delay-id=x-1 h=0 a=1 a=2
           {"value":1,"headers":[{"name":"a","valueBase64":"Yg=="}]} | k 1 delay-for=1s delay-id=x-1 h=0 a=b
           """)
@@ -201,6 +202,9 @@ class LineRecordsTest {
           {"value":1,"time":"2030-01-01T09:00"}  | has no time zone
           {"value":1,"every":"1h","cron":"@daily"} | only one of every and cron
           {"value":1,"time":"1.80173E+12"}       | lost digits
+          {"value":1,"time":1.80204e+12}         | lost digits
+          {"value":1,"partition":0.5}            | not a partition
+          {"valueBase64":"Yg ?=="}               | standard Base64
           {"value":1,"id":"4.00638E+12"}         | lost digits
           {"value":1,"topic":"other"}            | Remove the field or TOPIC
           {"value":1,"spread":60}                | has no unit

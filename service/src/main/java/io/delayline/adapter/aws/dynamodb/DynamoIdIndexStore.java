@@ -78,7 +78,7 @@ class DynamoIdIndexStore implements SeriesStore {
   }
 
   @Override
-  public List<IndexEntry> entriesOfAll(List<IndexKey> keys, int limit) {
+  public Optional<List<IndexEntry>> entriesOfAll(List<IndexKey> keys, int limit) {
     Map<String, IndexKey> ids = new HashMap<>();
     keys.forEach(key -> ids.put(IdIndexItem.partitionKey(key), key));
     return partitions.read(

@@ -23,8 +23,8 @@ import software.amazon.awssdk.services.dynamodb.model.ReturnConsumedCapacity;
 /**
  * Reads the items of several partition keys with one PartiQL statement. The role of an earlier
  * release lacks the permission, and some emulators lack the operation. After such a refusal, this
- * reader returns no items, and tries one call after each pause. The pauses grow, because denied
- * calls fill the audit log. Thread-safe.
+ * reader returns empty, and tries one call after each pause. The pauses grow, because denied calls
+ * fill the audit log. Thread-safe.
  */
 final class MultiPartitionReader {
   private static final Logger log = LoggerFactory.getLogger(MultiPartitionReader.class);
@@ -51,7 +51,7 @@ final class MultiPartitionReader {
    * @param partitionKeys at most 50
    * @param mapper returns empty for a malformed item, which is skipped
    */
-  <T> List<T> read(
+  <T> Optional<List<T>> read(
       Set<String> partitionKeys,
       int limit,
       Function<Map<String, AttributeValue>, Optional<T>> mapper) {
@@ -69,18 +69,18 @@ final class MultiPartitionReader {
         }
         page.items().forEach(item -> mapper.apply(item).ifPresent(found::add));
         if (found.size() >= limit) {
-          return found.subList(0, limit);
+          return Optional.of(found.subList(0, limit));
         }
         if (page.nextToken() == null) {
           // A last evaluated key means that items can remain, but a request cannot start from it.
           return page.lastEvaluatedKey().isEmpty()
-              ? found
+              ? Optional.of(found)
               : discard("was incomplete and had no NextToken");
         }
         request.nextToken(page.nextToken());
       }
     }
-    return List.of();
+    return Optional.empty();
   }
 
   private synchronized boolean mayCall() {
@@ -114,15 +114,15 @@ final class MultiPartitionReader {
     pauses = 0;
   }
 
-  private <T> List<T> discard(String reason) {
+  private <T> Optional<List<T>> discard(String reason) {
     if (!hasDiscarded.getAndSet(true)) {
       log.info(
-          "The result of a PartiQL statement on the table '{}' {}. Whenever that happens, this"
-              + " replica queries each id separately, which is slower.",
+          "The result of a PartiQL statement on the table '{}' {}. Whenever that happens, each"
+              + " id is queried separately, which is slower.",
           calls.table(),
           reason);
     }
-    return List.of();
+    return Optional.empty();
   }
 
   /** A table name cannot contain a quotation mark. */
@@ -168,9 +168,9 @@ final class MultiPartitionReader {
       }
       if (noteRefusal() && isDenied) {
         log.warn(
-            "The IAM action {} on the table '{}' is not allowed. This replica queries each id"
-                + " separately, and handles fewer messages with ids. Grant the action; the replica"
-                + " uses it within a minute.",
+            "The IAM action {} on the table '{}' is not allowed. Each id is queried"
+                + " separately, so fewer messages with ids are handled. Grant the action; it is"
+                + " used within a minute.",
             DynamoAction.SELECT.permission(),
             calls.table());
       }

@@ -3,6 +3,7 @@ package io.delayline.feature.requests.index;
 import io.delayline.model.SendOutcome;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Stores the id index. Reads are strongly consistent. Every method throws {@link
@@ -35,7 +36,7 @@ public interface IdIndexStore extends IdIndexReader {
 
   /**
    * Reads up to {@code limit} entries of up to 50 different ids. Those of one id have the order of
-   * {@link #entriesOf}. Returns no entries if the table cannot make this read.
+   * {@link #entriesOf}. Returns empty if the table cannot make this read.
    */
-  List<IndexEntry> entriesOfAll(List<IndexKey> keys, int limit);
+  Optional<List<IndexEntry>> entriesOfAll(List<IndexKey> keys, int limit);
 }

@@ -145,7 +145,7 @@ final class SharedIndexReads {
 
   /** Returns all entries of the ids, or none if there are too many. */
   private Map<IndexKey, List<IndexEntry>> read(List<IndexKey> keys) {
-    List<IndexEntry> entries = store.entriesOfAll(keys, MAX_ENTRIES);
+    List<IndexEntry> entries = store.entriesOfAll(keys, MAX_ENTRIES).orElse(List.of());
     Map<IndexKey, List<IndexEntry>> byId = new LinkedHashMap<>();
     for (IndexEntry entry : entries) {
       List<IndexEntry> history = byId.computeIfAbsent(entry.key(), _ -> new ArrayList<>());

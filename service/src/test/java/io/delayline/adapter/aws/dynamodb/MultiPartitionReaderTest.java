@@ -33,7 +33,7 @@ class MultiPartitionReaderTest {
     return ExecuteStatementResponse.builder().items(Collections.nCopies(items, ITEM));
   }
 
-  private List<Map<String, AttributeValue>> read() {
+  private Optional<List<Map<String, AttributeValue>>> read() {
     return reader.read(Set.of("a", "it's"), 5, Optional::of);
   }
 
@@ -44,7 +44,7 @@ class MultiPartitionReaderTest {
         .then(page(0).nextToken("y").build())
         .then(page(2).build());
 
-    assertThat(read()).hasSize(3);
+    assertThat(read().orElseThrow()).hasSize(3);
     ExecuteStatementRequest last = dynamo.last(ExecuteStatementRequest.class);
     assertThat(last.statement())
         .isEqualTo("SELECT * FROM \"my-table\" WHERE pk IN [?, ?] ORDER BY pk DESC, sk DESC");
@@ -73,7 +73,7 @@ class MultiPartitionReaderTest {
   void stopsAtTheLimit() {
     dynamo.then(page(3).nextToken("x").build()).then(page(3).nextToken("y").build());
 
-    assertThat(read()).hasSize(5);
+    assertThat(read().orElseThrow()).hasSize(5);
     assertThat(dynamo.requests).hasSize(2);
   }
 
@@ -113,7 +113,7 @@ class MultiPartitionReaderTest {
     }
 
     dynamo.then(page(1).nextToken("x").build()).then(page(1).build()).then(page(3).build());
-    assertThat(read()).hasSize(2);
-    assertThat(read()).hasSize(3);
+    assertThat(read().orElseThrow()).hasSize(2);
+    assertThat(read().orElseThrow()).hasSize(3);
   }
 }

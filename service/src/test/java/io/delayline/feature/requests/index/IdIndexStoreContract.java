@@ -139,7 +139,7 @@ public abstract class IdIndexStoreContract {
           store().put(new IndexEntry(key, like.kind(), like.position(), Optional.empty()), DUE));
     }
 
-    List<IndexEntry> all = store().entriesOfAll(keys, 30);
+    List<IndexEntry> all = store().entriesOfAll(keys, 30).orElseThrow();
 
     assertThat(all).hasSize(16);
     for (IndexKey key : keys) {
@@ -147,9 +147,11 @@ public abstract class IdIndexStoreContract {
           .filteredOn(entry -> entry.key().equals(key))
           .containsExactlyElementsOf(store().entriesOf(key, 9));
     }
-    assertThat(store().entriesOfAll(keys, 13)).hasSize(13);
+    assertThat(store().entriesOfAll(keys, 13).orElseThrow()).hasSize(13);
     assertThat(
-            store().entriesOfAll(List.of(KEY, new IndexKey("audit", new ApplicationId("a"))), 30))
+            store()
+                .entriesOfAll(List.of(KEY, new IndexKey("audit", new ApplicationId("a"))), 30)
+                .orElseThrow())
         .containsExactlyElementsOf(ENTRIES.reversed());
   }
 

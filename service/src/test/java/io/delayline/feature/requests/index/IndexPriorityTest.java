@@ -30,8 +30,9 @@ class IndexPriorityTest {
 
             /** Without shared reads, each record takes a turn of its own. */
             @Override
-            public synchronized List<IndexEntry> entriesOfAll(List<IndexKey> keys, int limit) {
-              return List.of();
+            public synchronized Optional<List<IndexEntry>> entriesOfAll(
+                List<IndexKey> keys, int limit) {
+              return Optional.empty();
             }
           },
           1);

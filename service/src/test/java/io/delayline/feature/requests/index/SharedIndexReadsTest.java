@@ -20,15 +20,13 @@ import org.junit.jupiter.api.Test;
 class SharedIndexReadsTest {
   private final class Table extends TestIdIndex {
     @Override
-    public synchronized List<IndexEntry> entriesOfAll(List<IndexKey> keys, int limit) {
+    public synchronized Optional<List<IndexEntry>> entriesOfAll(List<IndexKey> keys, int limit) {
       sharedReads.add(keys.stream().map(IndexKey::delayId).toList());
       if (failsSharedReads) {
         throw new ServiceUnavailableException("injected");
       }
-      return keys.stream()
-          .flatMap(key -> super.entriesOf(key, limit).stream())
-          .limit(limit)
-          .toList();
+      return Optional.of(
+          keys.stream().flatMap(key -> super.entriesOf(key, limit).stream()).limit(limit).toList());
     }
 
     @Override
