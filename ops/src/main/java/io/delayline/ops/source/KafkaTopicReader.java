@@ -8,6 +8,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Deadline;
+import io.delayline.relay.intake.RecordReader;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,21 +110,33 @@ final class KafkaTopicReader implements TopicReader {
         skipped = true;
       }
     }
-    return readTo(topic, ends, scan.timeLimit(), visitor, _ -> {}) && !skipped;
+    return readTo(topic, ends, scan.timeLimit(), IDLE_TIMEOUT, visitor, _ -> {}) && !skipped;
   }
 
   @Override
   public Optional<SourceRecord> read(RecordOrigin position) {
-    return Optional.ofNullable(fetched.get(position)).or(() -> TopicReader.super.read(position));
+    return withTimeout(IDLE_TIMEOUT).read(position);
+  }
+
+  @Override
+  public RecordReader withTimeout(Duration timeout) {
+    return at ->
+        Optional.ofNullable(fetched.get(at))
+            .or(() -> readFirst(SourcePartition.of(at), at.offset(), at.offset() + 1, timeout));
   }
 
   @Override
   public Optional<SourceRecord> readFirst(SourcePartition partition, long offset, long end) {
+    return readFirst(partition, offset, end, IDLE_TIMEOUT);
+  }
+
+  private Optional<SourceRecord> readFirst(
+      SourcePartition partition, long offset, long end, Duration timeout) {
     TopicPartition key = KafkaCluster.keyOf(partition);
     return reading(
         key.topic(),
         () -> {
-          Offsets known = offsetsOf(key, offset, end);
+          Offsets known = offsetsOf(key, offset, end, timeout);
           if (offset < known.begin() || offset >= known.end()) {
             return Optional.empty();
           }
@@ -138,6 +151,7 @@ final class KafkaTopicReader implements TopicReader {
               key.topic(),
               Map.of(key, Math.min(end, known.end())),
               Deadline.UNLIMITED,
+              timeout,
               record -> !found.add(record),
               batch -> batch.forEach(this::keep));
           return found.stream().findFirst();
@@ -145,17 +159,18 @@ final class KafkaTopicReader implements TopicReader {
   }
 
   /** A missing partition counts as empty, because reading it would block. */
-  private Offsets offsetsOf(TopicPartition key, long offset, long end) {
+  private Offsets offsetsOf(TopicPartition key, long offset, long end, Duration timeout) {
     Offsets known = offsets.get(key);
     if (known == null || known.end() < end) {
       List<TopicPartition> keys = List.of(key);
       long last =
           partitions(key.topic()).contains(key)
-              ? consumer.endOffsets(keys).getOrDefault(key, 0L)
+              ? consumer.endOffsets(keys, timeout).getOrDefault(key, 0L)
               : 0;
       known =
           new Offsets(
-              offset < last ? consumer.beginningOffsets(keys).getOrDefault(key, 0L) : 0, last);
+              offset < last ? consumer.beginningOffsets(keys, timeout).getOrDefault(key, 0L) : 0,
+              last);
       offsets.put(key, known);
     }
     return known;
@@ -212,9 +227,10 @@ final class KafkaTopicReader implements TopicReader {
       String topic,
       Map<TopicPartition, Long> ends,
       Duration timeLimit,
+      Duration idleTimeout,
       Predicate<SourceRecord> visitor,
       java.util.function.Consumer<ConsumerRecords<byte[], byte[]>> batches) {
-    Deadline idle = Deadline.after(IDLE_TIMEOUT);
+    Deadline idle = Deadline.after(idleTimeout);
     Deadline deadline = null;
     while (pauseFinished(ends) < ends.size()) {
       if (deadline != null && deadline.hasPassed()) {
@@ -228,12 +244,12 @@ final class KafkaTopicReader implements TopicReader {
         if (record.offset() < end && !visitor.test(ConsumerRecordMapper.of(record))) {
           return false;
         }
-        idle = Deadline.after(IDLE_TIMEOUT); // after the visitor, which may block
+        idle = Deadline.after(idleTimeout); // after the visitor, which may block
       }
       if (idle.hasPassed()) {
         throw new ServiceUnavailableException(
             "Reading topic %s timed out after %d s without a record. Check the brokers and retry."
-                .formatted(topic, IDLE_TIMEOUT.toSeconds()));
+                .formatted(topic, idleTimeout.toSeconds()));
       }
     }
     return true;

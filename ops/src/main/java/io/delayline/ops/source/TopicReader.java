@@ -4,6 +4,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.intake.RecordReader;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -29,6 +30,9 @@ public interface TopicReader extends RecordReader, AutoCloseable {
   default Optional<SourceRecord> read(RecordOrigin position) {
     return readFirst(SourcePartition.of(position), position.offset(), position.offset() + 1);
   }
+
+  /** Returns a view of {@link #read} that waits only this long for each answer of a broker. */
+  RecordReader withTimeout(Duration timeout);
 
   @Override
   void close();

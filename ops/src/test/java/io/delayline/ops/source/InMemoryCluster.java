@@ -9,6 +9,7 @@ import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.base.TopicSpec;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.intake.RecordReader;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -422,6 +423,11 @@ public final class InMemoryCluster implements Cluster {
         recordsRead.merge(record.origin().topic(), 1, Integer::sum);
       }
       return record;
+    }
+
+    @Override
+    public RecordReader withTimeout(Duration timeout) {
+      return this;
     }
 
     @Override

@@ -1,10 +1,13 @@
 package io.delayline.ops.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.ServiceUnavailableException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,8 @@ class KafkaTopicReaderTest {
   private int offsetRequests;
   private int fetches;
   private long end = 100;
+  private boolean isReachable = true;
+  private final List<Duration> offsetTimeouts = new ArrayList<>();
 
   /** Each fetch returns ten records. */
   private final MockConsumer<byte[], byte[]> consumer =
@@ -35,8 +40,18 @@ class KafkaTopicReaderTest {
         }
 
         @Override
+        public Map<TopicPartition, Long> endOffsets(
+            Collection<TopicPartition> partitions, Duration timeout) {
+          offsetTimeouts.add(timeout);
+          return endOffsets(partitions);
+        }
+
+        @Override
         public synchronized ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
           fetches++;
+          if (!isReachable) {
+            return ConsumerRecords.empty();
+          }
           long first = position(PARTITION);
           for (long offset = first; offset < Math.min(end, first + 10); offset++) {
             addRecord(new ConsumerRecord<>("delay", 0, offset, new byte[0], new byte[0]));
@@ -66,6 +81,18 @@ class KafkaTopicReaderTest {
     }
     assertThat(offsetRequests).isOne();
     assertThat(fetches).isEqualTo(10);
+  }
+
+  @Test
+  void aReadOfAnUnreachablePartitionWaitsOnlyForItsTimeout() {
+    isReachable = false;
+
+    assertThatThrownBy(
+            () -> reader.withTimeout(Duration.ZERO).read(new RecordOrigin("delay", 0, 1)))
+        .isInstanceOf(ServiceUnavailableException.class);
+
+    assertThat(offsetTimeouts).containsExactly(Duration.ZERO);
+    assertThat(fetches).isOne();
   }
 
   @Test

@@ -33,6 +33,9 @@ public record DeadLetterActions(
     Cluster producerCluster,
     Table table,
     InstantSource wall) {
+  /** An unreachable partition must not hold up a resend. Enough for the largest record. */
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+
   /** How many dead letters a dismissal or its undo applies to, and how many it has changed. */
   public record DismissResult(int selected, int changed) {}
 
@@ -42,7 +45,8 @@ public record DeadLetterActions(
    */
   public ResendResult resend(
       DeadLetterFilter filter, HeaderOverrides overrides, Consumer<ResendProgress> progress) {
-    try (var reader = cluster.reader()) {
+    try (var topics = cluster.reader()) {
+      RecordReader reader = topics.withTimeout(READ_TIMEOUT);
       var resend = operation(reader, overrides);
       try (var resender = DeadLetterResender.open(cluster, reader, resend.builder(), wall)) {
         // Listing after fencing sees the markers of every earlier resend.
@@ -74,7 +78,7 @@ public record DeadLetterActions(
    */
   public ResendResult dryRun(DeadLetterListing listing, HeaderOverrides overrides, Duration limit) {
     try (var reader = cluster.reader()) {
-      return operation(reader, overrides)
+      return operation(reader.withTimeout(READ_TIMEOUT), overrides)
           .run(cluster, listing, limit, (_, _) -> Map.of())
           .withNothingSent();
     } catch (ConfigurationException | ServiceUnavailableException e) {
