@@ -1,7 +1,6 @@
 package io.delayline.ops.action.resend;
 
 import io.delayline.feature.requests.index.IndexEntry;
-import io.delayline.feature.requests.index.IndexRange;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
@@ -11,6 +10,7 @@ import io.delayline.ops.fact.deadletter.DeadLetterListing;
 import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.ops.fact.deadletter.ResendMarkers;
 import io.delayline.ops.fact.id.IdRecords;
+import io.delayline.ops.fact.id.IndexEntries;
 import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.ops.fact.topic.RejectionForecast;
 import io.delayline.ops.fact.topic.TopicRetention;
@@ -46,8 +46,6 @@ record ResendOperation(
     SettingsTimeline rules,
     RecordReader reader,
     HeaderOverrides overrides) {
-  /** The index sorts by timestamp, so its last entry need not be the latest. */
-  private static final int LATEST_MESSAGES = 10;
 
   private static final String INCOMPLETE =
       "This preview has not read all cancels and replacements. The resend does, and may find more"
@@ -160,11 +158,10 @@ record ResendOperation(
       return;
     }
     var written = resend.upTo().orElse(new RecordPosition(letter.time(), letter.position()));
+    var index = new IndexEntries(table, rules.config().cancellation().idIndex());
     Optional<RecordPosition> newer =
         letter.record().key().flatMap(overrides::applyTo).stream()
-            .filter(key -> rules.config().cancellation().idIndex().matches(key.topic()))
-            .map(key -> IndexRange.all(key, IndexEntry.EntryKind.MESSAGE))
-            .flatMap(range -> table.stores().idIndex().latest(range, LATEST_MESSAGES).stream())
+            .flatMap(key -> index.messages(key).stream())
             .map(IndexEntry::position)
             .filter(position -> stored.order().isAfter(position, written))
             .findFirst();

@@ -2,21 +2,19 @@ package io.delayline.ops.action.resend;
 
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.requests.check.CancelStatusQuery;
-import io.delayline.feature.requests.index.IdIndexStore;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
-import io.delayline.feature.requests.index.IndexRange;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.TopicPatterns;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.base.Lazy;
+import io.delayline.ops.fact.id.IndexEntries;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.table.Table;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -25,12 +23,11 @@ import java.util.List;
  * the table. Thread-safe.
  */
 final class StoredRequests {
-  private static final int LATEST_REQUESTS = 100;
 
   private record Opened(CancelStatusQuery markers, PurgeRules purges, WriteOrder order) {}
 
   private final Table table;
-  private final TopicPatterns indexed;
+  private final IndexEntries index;
   private final Deadline deadline;
   private final Lazy<Opened> opened;
   private volatile boolean isComplete = true;
@@ -40,7 +37,7 @@ final class StoredRequests {
    */
   StoredRequests(Table table, Withdrawals withdrawals, TopicPatterns indexed, Deadline deadline) {
     this.table = table;
-    this.indexed = indexed;
+    this.index = new IndexEntries(table, indexed);
     this.deadline = deadline;
     this.opened = new Lazy<>(() -> open(withdrawals));
   }
@@ -69,17 +66,9 @@ final class StoredRequests {
 
   /** Returns the id's latest requests, and the last one up to this time. */
   List<IndexEntry> of(IndexKey id, Instant written) {
-    if (!indexed.matches(id.topic()) || !hasTime()) {
-      return List.of();
-    }
-    IdIndexStore index = table.stores().idIndex();
-    IndexRange all = IndexRange.all(id, IndexEntry.EntryKind.REQUEST);
-    List<IndexEntry> found = new ArrayList<>(index.latest(all, LATEST_REQUESTS));
-    if (found.size() == LATEST_REQUESTS) {
-      String end = IndexRange.at(id, all.kind(), written).upper();
-      found.addAll(index.latest(new IndexRange(id, all.kind(), all.lower(), end), 1));
-    }
-    return found;
+    return index.indexed().matches(id.topic()) && hasTime()
+        ? index.requests(id, written)
+        : List.of();
   }
 
   /** Returns whether a marker certainly cancels the message that was written at this position. */
