@@ -1,6 +1,7 @@
 package io.delayline.ops.base;
 
 import io.delayline.model.DurationFormat;
+import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
 import io.delayline.relay.headers.InstantParser;
 import java.time.Instant;
@@ -22,6 +23,7 @@ public final class TimeArguments {
 
   private static final Pattern ABBREVIATION =
       Pattern.compile("(?i)(?<![a-z/])([a-z]{2,3}t)\\b(?<!sat|oct|sept)");
+  private static final Pattern NUMBER = Pattern.compile("[+-]?[\\d.]+");
   private static final Pattern OFFSET = Pattern.compile(":\\d.*[+-]\\d\\d");
 
   /** People use these names of standard time all year. */
@@ -90,12 +92,24 @@ public final class TimeArguments {
 
   private static Instant parse(String text, Instant now, int direction) {
     return relative(text, now, direction)
-        .or(() -> requireOneMeaning(text))
+        .or(() -> requireOneMeaning(text).map(time -> requireUnit(text, time)))
         .orElseThrow(() ->
             invalid(
                 text,
                 " A duration also works, such as 90m for 90 minutes %s, '2h ago' or 'in 2h'."
                     .formatted(direction < 0 ? "ago" : "from now")));
+  }
+
+  /** A small number lacks its unit, or is in epoch seconds. Zero stands for the beginning. */
+  private static Instant requireUnit(String text, Instant time) {
+    if (NUMBER.matcher(text).matches()
+        && time.isBefore(MessageId.EARLIEST_DUE)
+        && !time.equals(Instant.EPOCH)) {
+      throw new IllegalArgumentException(
+          "%s has no unit. Write a duration such as 10m or 10h, a date and time, or epoch milliseconds, which have 13 digits."
+              .formatted(PrintableText.quoted(text)));
+    }
+    return time;
   }
 
   private static Optional<Instant> relative(String text, Instant now, int direction) {

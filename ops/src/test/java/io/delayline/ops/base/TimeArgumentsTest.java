@@ -50,6 +50,27 @@ class TimeArgumentsTest {
     assertThat(TimeArguments.absolute(text)).isEqualTo(time);
   }
 
+  @ParameterizedTest
+  @CsvSource({"10", "1.5", "20270301", "1814425200"})
+  void refusesANumberWithoutAUnit(String text) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> TimeArguments.future(text, Instant.EPOCH))
+        .withMessageContaining("has no unit");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> TimeArguments.past(text, Instant.EPOCH))
+        .withMessageContaining("has no unit");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 1970-01-01T00:00:00Z",
+    "1999-01-01T00:00:00Z, 1999-01-01T00:00:00Z",
+    "1814425200000, 2027-07-01T07:00:00Z"
+  })
+  void acceptsZeroAnEarlyDateAndEpochMilliseconds(String text, Instant time) {
+    assertThat(TimeArguments.past(text, Instant.EPOCH)).isEqualTo(time);
+  }
+
   @Test
   void aDirectionInWordsMeansTheSameInEveryArgument() {
     Instant now = Instant.parse("2026-01-01T12:00:00Z");
