@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { expectWellFormed, markup, panel, park, press, test, waitForApi } from './fixtures.js';
+import { confirmChange, expectWellFormed, markup, panel, park, press, test, waitForApi } from './fixtures.js';
 
 test('a message is found by id, shows markup as text, and is cancelled', async ({ page, environment }) => {
   const id = markup('id');
@@ -29,9 +29,8 @@ test('a message is found by id, shows markup as text, and is cancelled', async (
   await page.keyboard.press('Escape');
   await expect(page.getByRole('button', { name: 'Cancel message…' })).toBeFocused();
   await page.keyboard.press('Enter');
-  await press(page, 'Cancel message');
-  await expect(page.getByText('Cancelled. The message will not be delivered.')).toBeVisible();
-  await expect(page.getByRole('article').locator('.badge')).toHaveText('Cancelled');
+  await confirmChange(page, 'Cancel message', 'Cancelled. The message will not be delivered.');
+  expect(await page.getByRole('article').locator('.badge').allTextContents()).toEqual(['Cancelled']);
   await expect(page.getByRole('article')).toContainText('Was due');
   await expect(page.getByRole('article')).not.toContainText('Due in');
   await expect(page.locator(':focus')).toHaveText(/^Cancelled\./);
@@ -50,7 +49,8 @@ test('a message is found by origin and rescheduled', async ({ page, environment 
   await expect(page.getByRole('alert')).toContainText("'<b>soon</b>' is not a time");
 
   await page.getByLabel('New due time').fill('5d');
-  await press(page, 'Reschedule message');
+  await confirmChange(page, 'Reschedule message', 'Moved.');
+  expect(await page.getByRole('article').locator('.badge').first().textContent()).toBe('Moved');
   await page.getByRole('link', { name: 'Show the replacement' }).click();
   await expect(page.getByRole('article')).toContainText('Due in 5 d');
   await expect(page.getByRole('article')).toContainText(markup('value'));
@@ -75,7 +75,16 @@ test('a new due time is previewed, and one that is past needs a confirmation', a
   await press(page, 'Reschedule…');
   const field = page.getByLabel('New due time');
   await field.fill('+2h');
-  await expect(field).toHaveAccessibleDescription(/To make a message 2h later, write 20\d\d-/);
+  await expect(page.getByRole('button', { name: '2h from now' })).toBeVisible();
+  await expectWellFormed(page);
+  await press(page, '2h later than before');
+  await expect(field).toBeFocused();
+  await expect(field).toHaveAccessibleDescription(/2 h later than before: \w+ \d+, 20\d\d, /);
+  await field.fill('10');
+  await expect(field).toHaveAccessibleDescription(/'10' has no unit/);
+  await field.fill('500d');
+  await expect(field).toHaveAccessibleDescription(/too far ahead. The maximum delay is 400 d/);
+  await expect(page.locator('dialog input:invalid')).toHaveCount(1);
   await field.fill('1d');
   await expect(field).toHaveAccessibleDescription(/^1 d from now, 2 d earlier than before: .* UTC\)$/);
   await press(page, 'Reschedule message');
@@ -98,6 +107,21 @@ test('a new due time is previewed, and one that is past needs a confirmation', a
   await consent.check();
   await press(page, 'Reschedule message');
   await waitForApi(page, '/api/messages?topic=orders&id=mistyped', '"DELIVERED"');
+});
+
+test('a change keeps its dialog open, and is read again even if its response is lost', async ({ page }) => {
+  await page.goto(`/message?origin=${await park(page, 'unanswered')}`);
+  await page.route('/api/messages/cancel', async (route) => {
+    await page.keyboard.press('Escape');
+    await route.fetch();
+    await route.abort();
+  });
+  await press(page, 'Cancel message…');
+  await press(page, 'Cancel message');
+  await expect(page.getByRole('dialog')).toContainText('The console does not respond');
+  expect(await page.getByText('Parked', { exact: true }).and(page.locator('.badge')).count()).toBe(0);
+  await press(page, 'Back');
+  await expect(page.getByRole('article').locator('.badge')).toHaveText('Cancelled');
 });
 
 test('a mistyped topic, id or address is named', async ({ page }) => {

@@ -1,5 +1,16 @@
 import { expect } from '@playwright/test';
-import { expectWellFormed, markup, panel, park, press, test, TOKEN, waitForApi } from './fixtures.js';
+import {
+  confirmChange,
+  editResponses,
+  expectWellFormed,
+  markup,
+  panel,
+  park,
+  press,
+  test,
+  TOKEN,
+  waitForApi,
+} from './fixtures.js';
 
 const MINUTE = 60_000;
 const DUE = (Math.floor(Date.now() / MINUTE) + 20 * 24 * 60) * MINUTE;
@@ -58,6 +69,21 @@ test('the total and the chart follow the filter, which names a space', async ({ 
   await expect(page.getByRole('alert')).toContainText('has a space');
 });
 
+test('a count that ran out of time is a lower bound, and never zero', async ({ page }) => {
+  await editResponses(page, '/api/schedule', (counts) => ({ ...counts, atLeast: true }));
+  await page.goto(`/schedule?from=${DUE}&span=${MINUTE}&topic=orders`);
+  await expect(page.getByText('At least 40 messages in bars')).toBeVisible();
+  await press(page, 'Later →');
+  await expect(page.getByText('An unknown number of messages in bars')).toBeVisible();
+
+  const overdue = { messages: 7, atLeast: true, oldestDue: new Date().toISOString(), notes: [] };
+  await editResponses(page, '/api/schedule/overdue', () => overdue);
+  await page.goto('/');
+  await expect(panel(page, 'Waiting')).toContainText('At least 7 messages overdue.');
+  await expect(panel(page, 'Waiting').locator('.figure')).toHaveText(/^At least \d+ messages$/);
+  await expectWellFormed(page);
+});
+
 test('an hour includes its last minute', async ({ page }) => {
   await page.goto(`/schedule?from=${DUE - 59.5 * MINUTE}&span=${60 * MINUTE}`);
   await expect(page.getByText('40 messages in bars of 1 min')).toBeVisible();
@@ -86,12 +112,12 @@ test('a row is cancelled or delivered now', async ({ page }) => {
   const row = (/** @type {string} */ id) => page.getByRole('row').filter({ hasText: id });
 
   await row('row-to-cancel').getByRole('button', { name: 'Cancel…' }).click();
-  await press(page, 'Cancel message');
-  await expect(page.getByText('Cancelled. The message will not be delivered.')).toBeVisible();
-  await expect(row('row-to-cancel')).toHaveCount(0);
+  await confirmChange(page, 'Cancel message', 'Cancelled. The message will not be delivered.');
+  expect(await row('row-to-cancel').count()).toBe(0);
 
   await row('row-to-deliver').getByRole('button', { name: 'Deliver now…' }).click();
-  await press(page, 'Deliver now');
+  await confirmChange(page, 'Deliver now', 'Moved.');
+  expect(await row('row-to-deliver').count()).toBe(0);
   await page.getByRole('link', { name: 'Show the replacement' }).click();
   await expect(page.getByRole('article').locator('.badge')).toHaveText('Delivered');
   await waitForApi(page, `/api/messages?origin=${origin}`, '"movedState":"DELIVERED"');

@@ -1,5 +1,15 @@
 import { expect } from '@playwright/test';
-import { expectWellFormed, markup, panel, park, press, test, waitForApi } from './fixtures.js';
+import {
+  confirmChange,
+  editResponses,
+  expectWellFormed,
+  markup,
+  panel,
+  park,
+  press,
+  test,
+  waitForApi,
+} from './fixtures.js';
 
 test('dead letters are grouped, shown as text, and resent singly and by filter', async ({ page, environment }) => {
   await Promise.all([
@@ -24,9 +34,9 @@ test('dead letters are grouped, shown as text, and resent singly and by filter',
     await expect(page.getByRole('dialog')).toContainText('Resend 30 dead letters?');
     await expect(page.getByRole('dialog')).toContainText('Without a change, 30 dead letters would not be sent.');
     await page.getByLabel('New due time').fill('100d');
-    await press(page, 'Resend');
-    await expect(page.getByText('Resent 30 of 30 dead letters. 30 messages are due at ')).toBeVisible();
-    await expect(groups).toContainText(['30 resent']);
+    await confirmChange(page, 'Resend', 'Resent 30 of 30 dead letters. 30 messages are due at ');
+    expect(await groups.textContent()).toContain('30 resent');
+    await expect(groups.getByText('DELAYLINE_HORIZON')).toBeHidden();
     await expect(count).toHaveText('1');
     await waitForApi(page, '/api/schedule?from=99d&to=101d', '"records":30');
     expect(environment.output).toMatch(/"change":"resend".*"sent":30/);
@@ -54,6 +64,10 @@ test('dead letters are grouped, shown as text, and resent singly and by filter',
     await page.reload();
     await expect(page.getByRole('main').locator('.badge').first()).toHaveText('Resent');
     await expect(page.getByRole('main').getByRole('button')).toHaveCount(0);
+    const error = page.locator('details bdi');
+    await expect(error).toBeHidden();
+    await page.getByText('Error before the resend').click();
+    await expect(error).toBeVisible();
   });
 });
 
@@ -68,14 +82,13 @@ test('a group shows all its causes, and is dismissed and reopened', async ({ pag
   await expect(count).toHaveText('3');
 
   await press(page, 'Dismiss all 3…');
-  await press(page, 'Dismiss');
-  await expect(page.getByText('Dismissed 3 dead letters.')).toBeVisible();
+  await confirmChange(page, 'Dismiss', 'Dismissed 3 dead letters.');
   await expect(count).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Resend' })).toHaveCount(0);
   expect(environment.output).toMatch(/"change":"dismiss".*"changed":3/);
 
   await panel(page, 'Records').getByRole('button', { name: 'Reopen…' }).first().click();
-  await press(page, 'Reopen');
+  await confirmChange(page, 'Reopen', 'Reopened 1 dead letter.');
   await expect(count).toHaveText('1');
   await expect(group).toContainText('2 dismissed');
   await expectWellFormed(page);
@@ -102,6 +115,26 @@ test('a group shows all its causes, and is dismissed and reopened', async ({ pag
   await page.reload();
   await expect(page.getByRole('main').locator('.badge').first()).toHaveText('Dismissed');
   await expect(page.getByRole('main').getByRole('button')).toHaveText(['Reopen…']);
+});
+
+test('a partial list gives lower bounds, and a running resend hides it', async ({ page, environment }) => {
+  await environment.send('emails', '--for=500d', '--count=2');
+  await waitForApi(page, '/api/dead-letters?target=emails', '"total":2');
+  await editResponses(page, '/api/dead-letters', (list) => ({ ...list, complete: false }));
+  await page.goto('/dead-letters?target=emails');
+  await expect(panel(page, 'Records')).toContainText('At least 2 in total');
+  await expect(page.getByRole('button', { name: 'Resend all…' })).toBeVisible();
+
+  let state = 'RUNNING';
+  await editResponses(page, '/api/dead-letters/resend', (status) => ({ ...status, state }));
+  await page.reload();
+  await expect(page.getByText('The dead letters are read again after the resend')).toBeVisible();
+  await page.waitForResponse(/dead-letters\/resend/);
+  await expect(page.getByRole('button', { name: /…$/ })).toHaveCount(0);
+  state = 'FINISHED';
+  await press(page, 'Dismiss all…');
+  await confirmChange(page, 'Dismiss', 'Dismissed 2 dead letters.');
+  await expect(page.getByRole('navigation').locator('.badge')).toHaveText('?');
 });
 
 test('a resent replacement leaves a newer message with the same id pending', async ({ page, environment }) => {

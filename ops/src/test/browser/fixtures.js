@@ -48,6 +48,7 @@ const fixtures = {
     page.on('request', (request) => new URL(request.url()).hostname !== '127.0.0.1' && faults.push(request.url()));
     page.on('response', async (response) => faults.push(...(await schemaErrors(response))));
     await use(page);
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
     expect(faults).toEqual([]);
   },
 };
@@ -76,6 +77,38 @@ export const panel = (page, name) => page.getByRole('region', { name, exact: tru
 
 /** @type {(page: Page, name: string) => Promise<void>} */
 export const press = (page, name) => page.getByRole('button', { name, exact: true }).first().click();
+
+/**
+ * Confirms the open dialog while the page's reads are held back. Once the outcome shows, the page must say that it is
+ * reading, and offer no change. Returns when it has read everything again.
+ * @type {(page: Page, label: string, outcome: string) => Promise<void>}
+ */
+export async function confirmChange(page, label, outcome) {
+  let release = () => {};
+  const released = new Promise((resolve) => (release = () => resolve(null)));
+  await page.route(/\/api\/(messages|schedule|series|dead-letters)(\/(messages|details|record))?(\?|$)/, (route) =>
+    released.then(() => route.fallback()),
+  );
+  await press(page, label);
+  const main = page.getByRole('main');
+  await expect(main).toContainText(outcome);
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  expect(await main.getByRole('button', { name: /…$/ }).allTextContents()).toEqual([]);
+  expect(await main.locator('article, table, .histogram').count()).toBe(0);
+  await expect(main.getByText('Loading…').first()).toBeVisible();
+  release();
+  await expect(main.locator('.loading')).toHaveCount(0);
+}
+
+/**
+ * Changes the JSON of the responses to a path.
+ * @type {(page: Page, path: string, edit: (body: any) => object) => Promise<unknown>}
+ */
+export const editResponses = (page, path, edit) =>
+  page.route(
+    (url) => url.pathname === path,
+    async (route) => route.fulfill({ json: edit(await (await route.fetch()).json()) }),
+  );
 
 /**
  * Waits until a response of the API contains a text.

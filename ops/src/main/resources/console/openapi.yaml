@@ -329,9 +329,30 @@ components:
       required: [error]
       properties:
         error: { type: string }
+        suggestions:
+          type: array
+          description: For a duration with a sign, the times that may be meant.
+          items: { $ref: '#/components/schemas/TimeSuggestion' }
+    TimeSuggestion:
+      type: object
+      required: [text, meaning]
+      properties:
+        text: { $ref: '#/components/schemas/TimeArgument' }
+        meaning: { type: string, examples: [2h later than before] }
     Session:
       type: object
-      required: [name, allowChanges, showPayloads, cancellation, delayTopics, table, shortDelayMaxMillis, leadMillis]
+      required:
+        [
+          name,
+          allowChanges,
+          showPayloads,
+          cancellation,
+          delayTopics,
+          table,
+          shortDelayMaxMillis,
+          leadMillis,
+          horizonMillis,
+        ]
       properties:
         name: { type: string, description: "The table's name, and the consumer group's if it differs." }
         allowChanges: { type: boolean }
@@ -341,15 +362,17 @@ components:
         table: { type: string }
         shortDelayMaxMillis: { type: integer }
         leadMillis: { type: integer }
+        horizonMillis: { type: [integer, 'null'], description: The replicas' longest delay; null if it is unknown. }
     DeliverNow:
       type: string
       enum: ['true', 'false']
       description: Accepts a new due time that is over a minute past, which is otherwise refused.
     TimePreview:
       type: object
-      required: [time, description, past]
+      required: [time, aheadMillis, description, past]
       properties:
         time: { type: string, format: date-time }
+        aheadMillis: { type: integer, description: The time from now; negative in the past. }
         description: { type: string, examples: ['2 h from now, 3 h earlier than before'] }
         past: { type: boolean, description: A change to this time needs `deliverNow`. }
     NameCheck:
@@ -455,9 +478,10 @@ components:
     Overdue:
       type: object
       description: The notes say why the number may be wrong.
-      required: [messages, oldestDue, notes]
+      required: [messages, atLeast, oldestDue, notes]
       properties:
         messages: { type: integer }
+        atLeast: { type: boolean, description: The count ran out of time or failed. }
         oldestDue: { type: [string, 'null'], format: date-time }
         notes: { type: array, items: { type: string } }
     Rates:
@@ -538,12 +562,14 @@ components:
     Histogram:
       type: object
       description: The note explains how the records were counted, and the warnings why some may be missing.
-      required: [from, to, stepSeconds, buckets, note, warnings]
+      required: [from, to, stepSeconds, buckets, atLeast, hasSeries, note, warnings]
       properties:
         from: { type: string, format: date-time }
         to: { type: string, format: date-time }
         stepSeconds: { type: integer }
         buckets: { type: array, items: { $ref: '#/components/schemas/Bucket' } }
+        atLeast: { type: boolean, description: The count ran out of time. }
+        hasSeries: { type: boolean, description: A series runs. The buckets have only its next occurrence. }
         note: { type: string }
         warnings: { type: array, items: { type: string } }
     Bucket:

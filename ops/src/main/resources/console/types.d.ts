@@ -7,7 +7,7 @@ type Content = import('preact').ComponentChildren;
 type Tone = 'good' | 'warning' | 'critical' | 'accent' | 'neutral';
 
 /** A value or an error. Both are absent while it loads. */
-type Reading<T> = { value?: T | null; error?: string | null };
+type Reading<T> = { value?: T | null; error?: string | null; suggestions?: Api['Error']['suggestions'] };
 
 type Query<T> = Reading<T> & { reload: () => void };
 

@@ -1,6 +1,6 @@
 // Cancels and reschedules one message, from its own page or from a row of the schedule.
 
-import { request } from '../lib/api.js';
+import { change } from '../lib/api.js';
 import { sentenceCase } from '../lib/format.js';
 import { url } from '../lib/router.js';
 import { h, html, useState } from '../vendor/preact.js';
@@ -22,6 +22,13 @@ const CHANGES = {
     route: 'messages/cancel',
     preset: {},
     content: () => hint('A cancel cannot be undone. If the message is an occurrence, its series continues.'),
+  },
+  skip: {
+    title: 'Skip this occurrence?',
+    label: 'Skip occurrence',
+    route: 'messages/cancel',
+    preset: {},
+    content: () => hint('A skip cannot be undone. The series continues.'),
   },
   reschedule: {
     title: 'Reschedule this message?',
@@ -54,11 +61,8 @@ const CHANGES = {
   },
 };
 
-/**
- * Confirms a change and shows its outcome.
- * @param {() => void} onChanged
- */
-export function useChange(onChanged) {
+/** Confirms a change and shows its outcome. */
+export function useChange() {
   const [dialog, setDialog] = useState(/** @type {Content} */ (null));
   const [outcome, setOutcome] = useOutcome();
 
@@ -79,8 +83,7 @@ export function useChange(onChanged) {
         ],
         async action(fields) {
           const body = { topic, id, due, ...preset, ...fields };
-          setOutcome(describe(await request(`/api/${route}`, { body })));
-          onChanged();
+          setOutcome(describe(await change(`/api/${route}`, body)));
         },
         onClose: () => setDialog(null),
       }),

@@ -1,7 +1,6 @@
-import { request } from '../lib/api.js';
+import { change } from '../lib/api.js';
 import { plural } from '../lib/format.js';
 import { h, html, useState } from '../vendor/preact.js';
-import { announceCount } from './dead-letter-count.js';
 import { notice } from './elements.js';
 import { Confirmation } from './forms.js';
 import { useOutcome } from './outcome.js';
@@ -16,11 +15,8 @@ const CHANGES = {
   Reopen: { undo: 'true', done: 'Reopened', text: 'A reopened dead letter is counted again, and can be resent.' },
 };
 
-/**
- * Confirms a dismissal or its undo, and shows the outcome.
- * @param {() => void} onChanged
- */
-export function useDismiss(onChanged) {
+/** Confirms a dismissal or its undo, and shows the outcome. */
+export function useDismiss() {
   const [dialog, setDialog] = useState(/** @type {Content} */ (null));
   const [outcome, setOutcome] = useOutcome();
 
@@ -34,14 +30,12 @@ export function useDismiss(onChanged) {
         content: [selectionFacts(filter), html`<p>${text}</p>`],
         async action() {
           /** @type {Api['DismissResult']} */
-          const { changed } = await request('/api/dead-letters/dismiss', { body: { ...filter, undo } });
+          const { changed } = await change('/api/dead-letters/dismiss', { ...filter, undo });
           setOutcome(
             changed
               ? notice('good', `${done} ${plural(changed, 'dead letter')}.`)
               : notice('neutral', `Nothing was left to ${label.toLowerCase()}.`),
           );
-          onChanged();
-          announceCount();
         },
         onClose: () => setDialog(null),
       }),

@@ -43,6 +43,9 @@ export const empty = (title, advice) => html`
   </p>
 `;
 
+/** @type {(text: string) => Content} */
+export const waiting = (text) => html`<p class="loading muted" role="status">${text}</p>`;
+
 /** @type {(value: string, label: string) => Content} */
 export const figure = (value, label) => html`
   <div>

@@ -68,7 +68,7 @@ export function Confirmation({ title, label, content, action, onClose }) {
   const { onSubmit, isBusy, error } = useSubmit((fields) => action(fields).then(close));
   useLayoutEffect(() => dialog.current?.showModal(), []);
   return html`
-    <dialog ref=${dialog} aria-label=${title} onCancel=${close}>
+    <dialog ref=${dialog} aria-label=${title} closedby=${isBusy ? 'none' : 'closerequest'} onCancel=${close}>
       <form class="stack" onSubmit=${onSubmit}>
         <h2>${title}</h2>
         ${content} ${error && notice('critical', error)}

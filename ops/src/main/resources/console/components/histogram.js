@@ -1,4 +1,4 @@
-import { bothTimes, compact, plural } from '../lib/format.js';
+import { bothTimes, compact, messageCount } from '../lib/format.js';
 import { themeColor } from '../lib/theme.js';
 import { html, useRef, useState } from '../vendor/preact.js';
 import uPlot from '../vendor/uplot.js';
@@ -14,9 +14,10 @@ const MIN_HEIGHT = 0.015;
 
 /**
  * A bar chart of a fixed time range. A click or Enter selects a bar, and dragging zooms.
- * @param {{bars: Bar[], step: number, onSelect: (start: number) => void, onZoom: (from: number, to: number) => void}} props
+ * @param {{bars: Bar[], step: number, atLeast: boolean, onSelect: (start: number) => void,
+ *   onZoom: (from: number, to: number) => void}} props
  */
-export function Histogram({ bars, step, onSelect, onZoom }) {
+export function Histogram({ bars, step, atLeast, onSelect, onZoom }) {
   const [index, setIndex] = useState(-1);
   const zoom = useRef(onZoom);
   zoom.current = onZoom;
@@ -71,7 +72,7 @@ export function Histogram({ bars, step, onSelect, onZoom }) {
 
   const bar = bars[index];
   const caption = bar
-    ? `${plural(bar.records, 'message')} from ${bothTimes(bar.start)}`
+    ? `${messageCount(bar.records, atLeast)} from ${bothTimes(bar.start)}`
     : 'Click a bar to list its messages, or drag to zoom. With the keyboard, use ←, → and Enter.';
   return html`
     <div

@@ -1,6 +1,7 @@
 import { duration, MINUTE, SECOND, sentenceCase } from '../lib/format.js';
 import { url } from '../lib/router.js';
 import { badge, hint, link, time, userText } from './elements.js';
+import { resentError } from './resend.js';
 
 const CANCEL_WAIT = 'The message waits until the replicas have read the cancels that were written in time.';
 
@@ -73,7 +74,7 @@ export function evidenceFacts({ evidence }) {
     ['Rejected after', rejectedAfter && time(rejectedAfter)],
     ['Error', code && link(url('/dead-letters', position ? { position } : { code }), code)],
     ['Dead letter', evidence.resent ? 'Resent' : evidence.dismissed && 'Dismissed'],
-    ['Cause and fix', detail && userText(detail)],
+    ['Cause and fix', detail && (evidence.resent ? resentError(userText(detail)) : userText(detail))],
     ...delivered,
   ];
 }

@@ -1,9 +1,8 @@
-import { request } from '../lib/api.js';
+import { request, useReading, useReloadOnChange } from '../lib/api.js';
 import { count, localTime, SECOND, timeRange } from '../lib/format.js';
 import { url } from '../lib/router.js';
-import { html, useEffect, useState } from '../vendor/preact.js';
 import { CANCELLATION_OFF, useChange } from './change.js';
-import { badge, button, empty, hint, link, loaded, panel, table, time, userText } from './elements.js';
+import { badge, button, empty, hint, link, loaded, panel, table, time, userText, waiting } from './elements.js';
 import { changeButton } from './forms.js';
 import { pager } from './pager.js';
 
@@ -14,17 +13,16 @@ const NO_ID = 'Only a message that was sent with a delay-id can be changed.';
 /** @typedef {Api['PendingPage'] & {isSearching: boolean, overdueBefore: number}} Page */
 
 /**
- * @param {{session: Api['Session'], from: number, to: number, overdue?: Api['Overdue'] | null, onChange: () => void,
- *   parameters: ViewProps['parameters']}} props
+ * @param {{session: Api['Session'], from: number, to: number, overdue: Reading<Api['Overdue']> | null,
+ *   parameters: ViewProps['parameters']}} props `overdue` is null for a range in the future
  */
-export function ParkedMessages({ session, from, to, overdue, onChange, parameters }) {
+export function ParkedMessages({ session, from, to, overdue, parameters }) {
   const { topic, cursor } = parameters;
-  const overdueSince = overdue?.oldestDue ? Date.parse(overdue.oldestDue) : undefined;
-  const query = useFullPage({ from, to, overdueSince, topic, cursor }, overdue?.messages ?? 0);
-  const change = useChange(() => {
-    query.reload();
-    onChange();
-  });
+  const overdueSince = overdue?.value?.oldestDue ? Date.parse(overdue.value.oldestDue) : undefined;
+  const query = useReloadOnChange(
+    useFullPage({ from, to, overdueSince, topic, cursor }, overdue?.value?.messages ?? 0),
+  );
+  const change = useChange();
 
   /** @param {Api['Message']} message */
   function actions(message) {
@@ -33,7 +31,7 @@ export function ParkedMessages({ session, from, to, overdue, onChange, parameter
       return [
         link(url('/series', { topic, id }), 'Series'),
         ' ',
-        changeButton(session, 'Skip…', () => change.ask('cancel', message)),
+        changeButton(session, 'Skip…', () => change.ask('skip', message)),
       ];
     }
     const obstacle = session.cancellation ? !hasOwnId(message) && NO_ID : CANCELLATION_OFF;
@@ -51,8 +49,9 @@ export function ParkedMessages({ session, from, to, overdue, onChange, parameter
     change.outcome,
     loaded(query, (page) => [
       messageTable(page, actions),
+      overdue && !overdue.value && !overdue.error && waiting('Looking for overdue messages…'),
       page.isSearching
-        ? html`<p class="loading muted" role="status">Searching from ${localTime(page.searchedTo)}…</p>`
+        ? waiting(`Searching from ${localTime(page.searchedTo)}…`)
         : [pager(parameters, page.next), page.notes.map(hint)],
     ]),
     change.dialog,
@@ -73,23 +72,12 @@ const isOccurrence = ({ content }) => content?.headers.some(({ name }) => ['dela
  * @returns {Query<Page>}
  */
 function useFullPage(range, overdueCount) {
-  const key = JSON.stringify(range);
-  const [result, setResult] = useState(/** @type {Reading<Page> & {key?: string}} */ ({}));
-  const [reloads, setReloads] = useState(0);
-  useEffect(() => {
-    const controller = new AbortController();
-    const { signal } = controller;
-    fillPage(range, signal, (value) => setResult({ key, value })).catch(
-      (failure) => signal.aborted || setResult({ key, error: failure.message }),
-    );
-    return () => controller.abort();
-  }, [key, reloads, overdueCount]);
-
-  function reload() {
-    setResult((last) => ({ ...last, error: null }));
-    setReloads((number) => number + 1);
-  }
-  return result.key === key ? { ...result, reload } : { reload };
+  return useReading(
+    JSON.stringify(range),
+    (show, signal) =>
+      fillPage(range, signal, (value) => show({ value })).catch(({ message }) => show({ error: message })),
+    overdueCount,
+  );
 }
 
 /** @type {(range: Parameters<typeof useFullPage>[0], signal: AbortSignal, show: (page: Page) => void) => Promise<void>} */

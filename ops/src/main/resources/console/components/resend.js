@@ -1,9 +1,8 @@
-import { request, useQuery } from '../lib/api.js';
+import { announceChange, request, useQuery } from '../lib/api.js';
 import { count, plural } from '../lib/format.js';
 import { url } from '../lib/router.js';
-import { h, html, useEffect, useState } from '../vendor/preact.js';
-import { announceCount } from './dead-letter-count.js';
-import { facts, hint, loaded, notice, userText } from './elements.js';
+import { h, html, useEffect, useLayoutEffect, useState } from '../vendor/preact.js';
+import { facts, hint, loaded, notice, userText, waiting } from './elements.js';
 import { Confirmation, field } from './forms.js';
 import { Focused, outdateOutcomes, useOutdated } from './outcome.js';
 import { timeField } from './time-field.js';
@@ -21,12 +20,22 @@ export const selectionFacts = ({ position, code, target, since }) =>
   ]);
 
 /**
- * Confirms a resend and shows its progress.
- * @param {() => void} onFinished
+ * Folds away the error of what was resent, because its advice is to send it again.
+ * @param {Content} error
  */
-export function useResend(onFinished) {
+export const resentError = (error) => html`
+  <p>Already resent.</p>
+  <details>
+    <summary>Error before the resend</summary>
+    ${error}
+  </details>
+`;
+
+/** Confirms a resend and shows its progress. While one runs, a view shows `placeholder` instead of dead letters. */
+export function useResend() {
   const [dialog, setDialog] = useState(/** @type {Content} */ (null));
   const [started, setStarted] = useState(0);
+  const [isRunning, setRunning] = useState(false);
 
   /** @type {(subject: string, filter: Api['ResendRequest']) => void} */
   function ask(subject, filter) {
@@ -42,13 +51,18 @@ export function useResend(onFinished) {
         async action(fields) {
           await request(PATH, { body: { ...filter, ...fields } });
           outdateOutcomes();
+          setRunning(true);
           setStarted((number) => number + 1);
         },
         onClose: () => setDialog(null),
       }),
     );
   }
-  return { ask, content: [dialog, h(Progress, { key: started, startedHere: started > 0, onFinished })] };
+  return {
+    ask,
+    content: [dialog, h(Progress, { key: started, startedHere: started > 0, setRunning })],
+    placeholder: isRunning && waiting('The dead letters are read again after the resend…'),
+  };
 }
 
 /**
@@ -81,7 +95,7 @@ function Warnings({ filter, changes }) {
   /** @type {Query<Api['ResendWarnings']>} */
   const query = useQuery(url('/api/dead-letters/warnings', { ...filter, ...changes, ...consent }));
   if (query.error) return notice('warning', `The dry run failed. ${query.error}`);
-  if (!query.value) return html`<p class="loading muted" role="status">Checking the dead letters…</p>`;
+  if (!query.value) return waiting('Checking the dead letters…');
   const { warnings, failed, errors, due } = query.value;
   const condition = Object.keys(changes).length > 0 ? 'With these changes' : 'Without a change';
   const failures = failed ? [`${condition}, ${plural(failed, 'dead letter')} would not be sent.`, ...errors] : [];
@@ -98,19 +112,18 @@ const warningList = (warnings) =>
 
 /**
  * Also follows a resend that was started before a reload or in another tab.
- * @param {{startedHere: boolean, onFinished: () => void}} props
+ * @param {{startedHere: boolean, setRunning: (isRunning: boolean) => void}} props
  */
-function Progress({ startedHere, onFinished }) {
+function Progress({ startedHere, setRunning }) {
   /** @type {Query<Api['ResendStatus']>} */
   const query = useQuery(PATH, (status) => status?.state === 'RUNNING' && 300);
   const [isFollowing, setFollowing] = useState(startedHere);
   const state = query.value?.state;
-  useEffect(() => {
+  useLayoutEffect(() => {
+    if (!state) return;
     if (state === 'RUNNING') setFollowing(true);
-    else if (state && isFollowing) {
-      onFinished();
-      announceCount();
-    }
+    else if (isFollowing) announceChange();
+    setRunning(state === 'RUNNING');
   }, [state]);
   useOutdated(() => state && state !== 'RUNNING' && setFollowing(false));
   const content = loaded(query, (status) => [describe(status), warningList(status.warnings)]);

@@ -22,6 +22,15 @@ export const rate = (perSecond) => (perSecond == null ? UNKNOWN : `${compact(Num
 /** @type {(amount: number, noun: string) => string} */
 export const plural = (amount, noun) => `${count(amount)} ${noun}${amount === 1 ? '' : 's'}`;
 
+/**
+ * Words a count of messages, which is only a lower bound if its search did not finish.
+ * @type {(amount: number, atLeast: boolean) => string}
+ */
+export function messageCount(amount, atLeast) {
+  if (!atLeast) return plural(amount, 'message');
+  return amount > 0 ? `At least ${plural(amount, 'message')}` : 'An unknown number of messages';
+}
+
 /** @param {number | null | undefined} millis */
 export function duration(millis) {
   if (millis == null) return UNKNOWN;
@@ -39,6 +48,7 @@ export function relative(time) {
 }
 
 const localFormat = new Intl.DateTimeFormat('en-US', {
+  year: 'numeric',
   month: 'short',
   day: 'numeric',
   hour: '2-digit',

@@ -18,16 +18,16 @@ import { changeButton, field, useSubmit } from '../components/forms.js';
 import { NameProblems } from '../components/name-problems.js';
 import { pager } from '../components/pager.js';
 import { recordContent } from '../components/record.js';
-import { useResend } from '../components/resend.js';
+import { resentError, useResend } from '../components/resend.js';
 import { timeField } from '../components/time-field.js';
-import { useQuery } from '../lib/api.js';
+import { useQuery, useReloadOnChange } from '../lib/api.js';
 import { count, plural } from '../lib/format.js';
 import { navigate, url } from '../lib/router.js';
 import { h, html, useEffect } from '../vendor/preact.js';
 
 const SUBTITLE = 'Records that could not be delivered. Fix the cause, then resend them, or dismiss them.';
 const PARTIAL =
-  'Only the newest dead letters were read: at most 50,000 records of each partition, for 3 s. An action also covers older ones that match. “delayline dead-letters list” reads them all.';
+  'Only the newest dead letters were read: at most 50,000 records of each partition, for 3 s. A very recent resend or dismissal can be missing. An action also covers older ones that match. “delayline dead-letters list” reads them all.';
 
 /** @type {Record<Api['DeadLetter']['state'], {badge: () => Content, actions: ('Resend' | 'Dismiss' | 'Reopen')[]}>} */
 const STATES = {
@@ -54,9 +54,9 @@ function DeadLetterList({ session, parameters }) {
   const filter = { code, target, since };
   const isFiltered = Object.values(filter).some((value) => value !== undefined);
   /** @type {Query<Api['DeadLetterPage']>} */
-  const query = useQuery(url('/api/dead-letters', { ...filter, cursor }));
-  const resend = useResend(query.reload);
-  const dismiss = useDismiss(query.reload);
+  const query = useReloadOnChange(useQuery(url('/api/dead-letters', { ...filter, cursor })));
+  const resend = useResend();
+  const dismiss = useDismiss();
   useEffect(() => {
     if (query.value && !isFiltered) announceCount(query.value);
   }, [query.value]);
@@ -73,7 +73,7 @@ function DeadLetterList({ session, parameters }) {
       /** @type {(verb: 'Resend' | 'Dismiss' | 'Reopen', amount: number) => Content} */
       const action = (verb, amount) =>
         amount > 0 &&
-        changeButton(session, isAll ? `${verb} all ${count(amount)}…` : `${verb}…`, () => {
+        changeButton(session, `${verb}${isAll ? ' all' : ''}${isAll && complete ? ` ${count(amount)}` : ''}…`, () => {
           const subject = `${complete || 'position' in selection ? '' : 'at least '}${plural(amount, 'dead letter')}`;
           const request = { ...filter, ...selection, until: asOf };
           if (verb === 'Resend') resend.ask(subject, request);
@@ -106,12 +106,15 @@ function DeadLetterList({ session, parameters }) {
               link(url('/dead-letters', { since, code: group.code, target: group.target }), errorCode(group.code)),
           ],
           ['Target', (group) => targetName(group.target)],
-          ['Cause and fix', causes],
+          [
+            'Cause and fix',
+            (group) => (openCount(group) === 0 && group.resent > 0 ? resentError(causes(group)) : causes(group)),
+          ],
           ['Newest', (group) => time(group.last)],
           [
             'Open',
             (group) => [
-              count(openCount(group)),
+              complete ? count(openCount(group)) : atLeast(openCount(group)),
               group.resent > 0 && hint(`${count(group.resent)} resent`),
               group.dismissed > 0 && hint(`${count(group.dismissed)} dismissed`),
             ],
@@ -122,7 +125,7 @@ function DeadLetterList({ session, parameters }) {
       ),
       panel(
         'Records',
-        `${count(total)} in total, newest first`,
+        `${complete ? count(total) : atLeast(total)} in total, newest first`,
         table(letters, [
           ['Rejected', (letter) => time(letter.time)],
           ['Position', ({ position }) => link(url('/dead-letters', { position }), userText(position))],
@@ -151,12 +154,15 @@ function DeadLetterList({ session, parameters }) {
         <button class="primary">Filter</button>
       </div>
     </form>
-    ${resend.content} ${dismiss.content} ${loaded(query, results)}
+    ${resend.content} ${dismiss.content} ${resend.placeholder || loaded(query, results)}
   `;
 }
 
 /** @param {{count: number, resent: number, dismissed: number}} counts */
 const openCount = ({ count, resent, dismissed }) => count - resent - dismissed;
+
+/** @param {number} amount of a partial reading */
+const atLeast = (amount) => (amount > 0 ? `At least ${count(amount)}` : 'Unknown');
 
 /** @param {{resent: number, dismissed: number}} counts */
 function closedBadges({ resent, dismissed }) {
@@ -182,9 +188,9 @@ const errorCode = (code) => html`<code>${code || 'no code'}</code>`;
 /** @param {ViewProps} props */
 function DeadLetter({ session, parameters: { position } }) {
   /** @type {Query<Api['DeadLetter']>} */
-  const query = useQuery(url('/api/dead-letters/record', { position }));
-  const resend = useResend(query.reload);
-  const dismiss = useDismiss(query.reload);
+  const query = useReloadOnChange(useQuery(url('/api/dead-letters/record', { position })));
+  const resend = useResend();
+  const dismiss = useDismiss();
   /** @param {'Resend' | 'Dismiss' | 'Reopen'} verb */
   const ask = (verb) =>
     verb === 'Resend'
@@ -194,21 +200,25 @@ function DeadLetter({ session, parameters: { position } }) {
     heading('Dead letters', SUBTITLE, link('/dead-letters', 'Show all dead letters')),
     resend.content,
     dismiss.content,
-    loaded(query, (letter) =>
-      panel(
-        letter.position,
-        html`
+    resend.placeholder ||
+      loaded(query, (letter) =>
+        panel(
+          letter.position,
+          html`
           <div class="row">
             ${STATES[letter.state].actions.map((verb) => changeButton(session, `${verb}…`, () => ask(verb)))}
           </div>
         `,
-        html`
+          html`
           <div class="columns">
             <div>
               ${facts([
                 ['State', STATES[letter.state].badge()],
                 ['Error', badge('critical', letter.code)],
-                ['Cause and fix', userText(letter.detail)],
+                [
+                  'Cause and fix',
+                  letter.state === 'RESENT' ? resentError(userText(letter.detail)) : userText(letter.detail),
+                ],
                 ['Rejected', time(letter.time)],
                 ['Origin', userText(letter.origin)],
               ])}
@@ -216,7 +226,7 @@ function DeadLetter({ session, parameters: { position } }) {
             ${recordContent(letter.content, session)}
           </div>
         `,
+        ),
       ),
-    ),
   ];
 }

@@ -6,7 +6,7 @@ import { Focused } from '../components/outcome.js';
 import { recordContent } from '../components/record.js';
 import { seriesPanel } from '../components/series.js';
 import { timeField } from '../components/time-field.js';
-import { useQuery } from '../lib/api.js';
+import { useQuery, useReloadOnChange } from '../lib/api.js';
 import { relative, SECOND, sentenceCase } from '../lib/format.js';
 import { navigate, url } from '../lib/router.js';
 import { h, html, useState } from '../vendor/preact.js';
@@ -57,8 +57,8 @@ export function MessageView({ session, parameters: { topic, id, due, origin, han
 /** @param {{session: Api['Session'], path: string}} props */
 function SearchResult({ session, path }) {
   /** @type {Query<Api['FindResult']>} */
-  const query = useQuery(path, (result) => pollAfter(result, 5 * SECOND));
-  const change = useChange(query.reload);
+  const query = useReloadOnChange(useQuery(path, (result) => pollAfter(result, 5 * SECOND)));
+  const change = useChange();
   return [
     change.outcome,
     loaded(query, ({ found, series, messages, history, warnings }) => [

@@ -3,7 +3,18 @@ import { LineChart } from '../components/line-chart.js';
 import { overdueNotice, useOverdue } from '../components/overdue.js';
 import { PurgeHint, Purges } from '../components/purges.js';
 import { useQuery } from '../lib/api.js';
-import { compact, count, duration, plural, rate, relative, SECOND, sentenceCase, usd } from '../lib/format.js';
+import {
+  compact,
+  count,
+  duration,
+  messageCount,
+  plural,
+  rate,
+  relative,
+  SECOND,
+  sentenceCase,
+  usd,
+} from '../lib/format.js';
 import { h, html } from '../vendor/preact.js';
 
 /** @type {Record<Api['HealthLevel'], {tone: Tone, title: string, summary: string}>} */
@@ -151,11 +162,14 @@ function Waiting({ backlog }) {
   /** @param {Api['Backlog']} counts */
   function total({ asOf, remaining, lastDue }) {
     const age = relative(Math.min(Date.parse(asOf), Date.now() - SECOND));
-    const messages = plural(remaining + (overdue.value?.messages ?? 0), 'message');
+    const messages = messageCount(
+      remaining + (overdue.value?.messages ?? 0),
+      overdue.value?.atLeast ?? Boolean(overdue.error),
+    );
     return [
       figure(
         messages,
-        `Counted ${age}, without delays under a minute that are not overdue. New messages can take a while to show.`,
+        `Counted ${age}, without delays under a minute that are not overdue, and with only the next occurrence of each series. New messages and changes can take a while to show.`,
       ),
       lastDue && h(PurgeHint, {}),
     ];

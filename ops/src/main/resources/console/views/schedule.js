@@ -4,8 +4,19 @@ import { Histogram } from '../components/histogram.js';
 import { overdueNotice, useOverdue } from '../components/overdue.js';
 import { ParkedMessages } from '../components/parked-messages.js';
 import { PurgeHint } from '../components/purges.js';
-import { useQuery } from '../lib/api.js';
-import { bothTimes, count, DAY, duration, HOUR, MINUTE, plural, relative, timeRange } from '../lib/format.js';
+import { useQuery, useReloadOnChange } from '../lib/api.js';
+import {
+  bothTimes,
+  count,
+  DAY,
+  duration,
+  HOUR,
+  messageCount,
+  MINUTE,
+  plural,
+  relative,
+  timeRange,
+} from '../lib/format.js';
 import { navigate, url } from '../lib/router.js';
 import { h, html, useState } from '../vendor/preact.js';
 
@@ -13,6 +24,9 @@ const SPANS = { Month: 30 * DAY, Week: 7 * DAY, Day: DAY, Hour: HOUR, Minute: MI
 const STEPS = [MINUTE, 5 * MINUTE, 15 * MINUTE, HOUR, 2 * HOUR, 6 * HOUR];
 const MAX_BARS = 120;
 const MAX_LISTED_BURSTS = 3;
+const NEXT_ONLY = ', counting only the next occurrence of each series';
+const COUNTS_LAG =
+  'New messages and changes can take a minute to be counted, or an hour under steady load. The list below is current.';
 
 /** @param {ViewProps} props */
 export function ScheduleView({ session, parameters }) {
@@ -20,9 +34,11 @@ export function ScheduleView({ session, parameters }) {
   const { topic } = parameters;
   const { start, from, to, span, step, bar } = visibleRange(parameters, openedAt);
   /** @type {Query<Api['Histogram']>} */
-  const counts = useQuery(
-    url('/api/schedule', { from, to, stepMinutes: step / MINUTE, topic }),
-    () => !topic && MINUTE / 2, // Counting one target reads the table.
+  const counts = useReloadOnChange(
+    useQuery(
+      url('/api/schedule', { from, to, stepMinutes: step / MINUTE, topic }),
+      () => !topic && MINUTE / 2, // Counting one target reads the table.
+    ),
   );
   const overdue = useOverdue(topic);
   const oldestDue = overdue.value?.oldestDue;
@@ -52,14 +68,20 @@ export function ScheduleView({ session, parameters }) {
       ${button('Now', () => show({ from: Date.now() }))} ${button('Later →', () => show({ from: start + span }))}
     </div>
   `;
-  const chart = loaded(counts, ({ buckets, note, warnings }) => [
-    html`<p><b>${total(buckets)}</b> in bars of ${duration(step)}${hint(timeRange(from, to))}</p>`,
+  const chart = loaded(counts, ({ buckets, atLeast, hasSeries, note, warnings }) => [
+    html`
+      <p>
+        <b>${messageCount(total(buckets), atLeast)}</b> in bars of ${duration(step)}${hasSeries && NEXT_ONLY}${hint(timeRange(from, to))}
+      </p>
+    `,
+    !topic && hint(COUNTS_LAG),
     oldestDue && hint('The chart omits the overdue messages.'),
     warnings.map(hint),
     !topic && buckets.some(({ records }) => records > 0) && h(PurgeHint, {}),
     h(Histogram, {
       bars: buckets.map((bucket) => toBar(bucket, step, bar, forecast.value)),
       step,
+      atLeast,
       onSelect: (selected) => show({ bar: selected }),
       onZoom: (first, end) => show({ from: Math.round(first), span: Math.round(end - first) }),
     }),
@@ -82,8 +104,7 @@ export function ScheduleView({ session, parameters }) {
         session,
         from: bar ?? from,
         to: bar ? bar + step : to,
-        overdue: (bar ?? from) <= Date.now() ? overdue.value : null,
-        onChange: counts.reload,
+        overdue: (bar ?? from) <= Date.now() ? overdue : null,
         parameters: { ...parameters, from: String(start) },
       }),
   ];
@@ -107,11 +128,7 @@ function visibleRange(parameters, now) {
 const remaining = ({ records, cancelled }) => records - cancelled;
 
 /** @param {Api['Bucket'][]} buckets */
-const total = (buckets) =>
-  plural(
-    buckets.map(remaining).reduce((a, b) => a + b, 0),
-    'message',
-  );
+const total = (buckets) => buckets.map(remaining).reduce((a, b) => a + b, 0);
 
 /**
  * @param {Api['Histogram']['buckets'][number]} bucket

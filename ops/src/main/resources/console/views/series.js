@@ -4,7 +4,7 @@ import { changeButton, topicFilter, useSubmit } from '../components/forms.js';
 import { NameProblems } from '../components/name-problems.js';
 import { pager } from '../components/pager.js';
 import { isRunning, seriesBadge, seriesNotes, seriesPanel, seriesSchedule } from '../components/series.js';
-import { useQuery } from '../lib/api.js';
+import { useQuery, useReloadOnChange } from '../lib/api.js';
 import { relative, SECOND } from '../lib/format.js';
 import { navigate, url } from '../lib/router.js';
 import { h, html } from '../vendor/preact.js';
@@ -27,8 +27,8 @@ export function SeriesView(props) {
 /** @param {ViewProps} props */
 function OneSeries({ session, parameters: { topic, id } }) {
   /** @type {Query<Api['Series']>} */
-  const query = useQuery(url('/api/series/details', { topic, id }), () => REFRESH);
-  const change = useChange(query.reload);
+  const query = useReloadOnChange(useQuery(url('/api/series/details', { topic, id }), () => REFRESH));
+  const change = useChange();
   return [
     change.outcome,
     loaded(query, (series) => seriesPanel(series, session, () => change.ask('stop', series))),
@@ -40,8 +40,8 @@ function OneSeries({ session, parameters: { topic, id } }) {
 function SeriesList({ session, parameters }) {
   const { topic, show, cursor } = parameters;
   /** @type {Query<Api['SeriesPage']>} */
-  const query = useQuery(url('/api/series', { topic, show, cursor }), () => REFRESH);
-  const change = useChange(query.reload);
+  const query = useReloadOnChange(useQuery(url('/api/series', { topic, show, cursor }), () => REFRESH));
+  const change = useChange();
   const { onSubmit } = useSubmit((fields) => {
     navigate(url('/series', { topic: fields.topic?.trim(), show: fields.show }));
     query.reload();

@@ -2,6 +2,7 @@ package io.delayline.ops.base;
 
 import io.delayline.model.DurationFormat;
 import io.delayline.model.PrintableText;
+import io.delayline.ops.base.SignedDurationException.Suggestion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,13 +40,18 @@ public record NewDueTime(Instant time, Instant now) {
       return;
     }
     boolean isLater = text.startsWith("+");
-    String exact =
-        present == null
-            ? "the date and time"
-            : present.plus(duration.get().multipliedBy(isLater ? 1 : -1)).toString();
-    throw new IllegalArgumentException(
+    String direction = isLater ? "later" : "earlier";
+    List<Suggestion> suggestions = new ArrayList<>();
+    suggestions.add(new Suggestion(amount, amount + " from now"));
+    String exact = "the date and time";
+    if (present != null) {
+      exact = present.plus(duration.get().multipliedBy(isLater ? 1 : -1)).toString();
+      suggestions.add(new Suggestion(exact, "%s %s than before".formatted(amount, direction)));
+    }
+    throw new SignedDurationException(
         "%s has a sign, but a duration always counts from now. For %2$s from now, write %2$s. To make a message %2$s %3$s, write %4$s."
-            .formatted(PrintableText.quoted(text), amount, isLater ? "later" : "earlier", exact));
+            .formatted(PrintableText.quoted(text), amount, direction, exact),
+        suggestions);
   }
 
   /** Whether the time is over a minute past. */

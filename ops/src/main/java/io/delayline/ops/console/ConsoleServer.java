@@ -1,6 +1,7 @@
 package io.delayline.ops.console;
 
 import io.delayline.config.Config;
+import io.delayline.ops.fact.settings.SettingsTimeline;
 import io.delayline.ops.query.overview.InstallationMonitor;
 import io.delayline.ops.wiring.DeadLetterWiring;
 import io.delayline.ops.wiring.InstallationPorts;
@@ -20,9 +21,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The running web console. */
 public final class ConsoleServer implements AutoCloseable {
@@ -47,7 +50,8 @@ public final class ConsoleServer implements AutoCloseable {
       Set<String> delayTopics,
       String table,
       long shortDelayMaxMillis,
-      long leadMillis) {}
+      long leadMillis,
+      @Nullable Long horizonMillis) {}
 
   private ConsoleServer(InstallationPorts ports, ConsoleOptions options) {
     this.options = options;
@@ -178,23 +182,27 @@ public final class ConsoleServer implements AutoCloseable {
     // The Terraform module gives both the installation's name.
     String table = config.parking().table();
     String group = config.topics().groupId();
+    Optional<SettingsTimeline> replicas = replicaSettings(ports);
     return new Session(
         table.equals(group) ? table : table + " / " + group,
         options.allowChanges(),
         options.showPayloads(),
-        replicasAcceptCancels(ports),
+        replicas.map(it -> it.config().cancellation().mode().acceptsCancels()).orElse(true),
         config.topics().delayTopics(),
         config.parking().table(),
         config.shortDelay().shortDelayMax().toMillis(),
-        config.shortDelay().lead().toMillis());
+        config.shortDelay().lead().toMillis(),
+        replicas
+            .filter(it -> it.warning().isEmpty())
+            .map(it -> it.config().rules().horizon().toMillis())
+            .orElse(null));
   }
 
-  /** The page must load without the table. A cancel is then refused only when it is tried. */
-  private static boolean replicasAcceptCancels(InstallationPorts ports) {
+  /** The page must load without the table. A change is then refused only when it is tried. */
+  private static Optional<SettingsTimeline> replicaSettings(InstallationPorts ports) {
     return CompletableFuture.supplyAsync(
-            () -> ports.readSettings().config().cancellation().mode().acceptsCancels(),
-            Thread::startVirtualThread)
-        .completeOnTimeout(true, RULES_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+            () -> Optional.of(ports.readSettings()), Thread::startVirtualThread)
+        .completeOnTimeout(Optional.empty(), RULES_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .join();
   }
 

@@ -10,6 +10,7 @@ import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.QueryJson;
+import io.delayline.ops.base.SignedDurationException;
 import io.delayline.ops.source.KafkaFailures;
 import io.delayline.runtime.ConfigurationException;
 import io.javalin.http.Context;
@@ -54,7 +55,11 @@ final class JsonResponses {
             yield 500;
           }
         };
-    send(request.status(status), Map.of("error", describe(failure)));
+    send(
+        request.status(status),
+        failure instanceof SignedDurationException signed
+            ? Map.of("error", describe(failure), "suggestions", signed.suggestions())
+            : Map.of("error", describe(failure)));
   }
 
   static String describe(Exception failure) {

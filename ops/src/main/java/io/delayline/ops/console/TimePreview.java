@@ -2,14 +2,16 @@ package io.delayline.ops.console;
 
 import io.delayline.ops.base.NewDueTime;
 import io.delayline.ops.base.TimeArguments;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What the text of a time field means, according to the parser that will read it.
  *
  * @param past whether a change to this time needs {@code deliverNow}
  */
-record TimePreview(Instant time, String description, boolean past) {
+record TimePreview(Instant time, long aheadMillis, String description, boolean past) {
   static TimePreview of(ApiRequest request) {
     Instant now = Instant.now();
     String text = request.required("text").strip();
@@ -18,6 +20,10 @@ record TimePreview(Instant time, String description, boolean past) {
         request.flag("countsBack")
             ? new NewDueTime(TimeArguments.past(text, now), now)
             : NewDueTime.parse(text, present, now);
-    return new TimePreview(typed.time(), typed.describe(present), typed.isPast());
+    return new TimePreview(
+        typed.time(),
+        TimeUnit.MILLISECONDS.convert(Duration.between(now, typed.time())),
+        typed.describe(present),
+        typed.isPast());
   }
 }

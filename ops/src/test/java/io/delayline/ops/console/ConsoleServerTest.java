@@ -147,6 +147,9 @@ class ConsoleServerTest {
           GET /api/dead-letters?limit=201  | ''               | 400 | 1 to 200
           GET /api/schedule?from=x&to=1d   | ''               | 400 | is not a time
           GET /api/time?text=2h&due=5h     | ''               | 200 | 2 h from now, 3 h earlier
+          GET /api/time?text=10            | ''               | 400 | has no unit
+          GET /api/time?text=%2B2h         | ''               | 400 | [{"text":"2h","meaning":"2h from now"}]
+          GET /api/session                 | ''               | 200 | "horizonMillis":null
           GET /api/time?text=2h&countsBack=true | ''          | 200 | 2 h ago
           POST /api/messages               | {"topic": "a", "due": "2020-01-01T00:00:00Z"} | 400 | Deliver now
           POST /api/messages/reschedule    | {"topic": "a", "id": "b", "to": "2020-01-01T00:00:00Z"} | 400 | Deliver now
