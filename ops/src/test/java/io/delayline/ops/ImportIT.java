@@ -183,7 +183,8 @@ class ImportIT {
       job.initTransactions();
       job.beginTransaction();
       job.send(new ProducerRecord<>(site.delayTopic(), new byte[0])).get();
-      assertThat(cli.run(1, "pending --to 4d")).contains("paused-id", "transaction is open");
+      job.send(new ProducerRecord<>(site.delayTopic(), new byte[0])).get();
+      assertThat(cli.run(0, "pending --to 4d")).contains("paused-id");
       job.abortTransaction();
       assertThat(cli.json("pending --to 4d").get("messages").findValuesAsText("overdue"))
           .containsExactly("false");

@@ -56,7 +56,11 @@ final class AllFeatures implements Features {
 
   @Override
   public RelayListener listener() {
-    return journal.listener().and(backlog).and(history).and(requests.listener());
+    return journal
+        .listener()
+        .and(BacklogFactory.createListener(backlog))
+        .and(history)
+        .and(requests.listener());
   }
 
   @Override

@@ -2,6 +2,9 @@ package io.delayline.app;
 
 import io.delayline.feature.backlog.BacklogCounter;
 import io.delayline.feature.backlog.ScalingForecast;
+import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.model.DelayedMessage;
+import io.delayline.relay.RelayListener;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.LoopStep;
 import io.delayline.runtime.WorkerLoop;
@@ -21,6 +24,23 @@ final class BacklogFactory {
     context.lifecycle().addProblemCheck(forecast::cancelProblem);
     return new BacklogCounter(context.ports().backlog(), forecast, context.wall(), context.nanos())
         .withGauges(context.registry());
+  }
+
+  /** Leaves a series to {@code DefinitionWriter}, which can give it another first due time. */
+  static RelayListener createListener(BacklogCounter backlog) {
+    return new RelayListener() {
+      @Override
+      public void accepted(DelayedMessage message) {
+        if (!Occurrence.is(message)) {
+          backlog.accepted(message);
+        }
+      }
+
+      @Override
+      public void delivered(DelayedMessage message, Duration sinceDue) {
+        backlog.delivered(message, sinceDue);
+      }
+    };
   }
 
   /**

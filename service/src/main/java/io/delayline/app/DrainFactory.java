@@ -104,7 +104,10 @@ final class DrainFactory {
     this.handlers = handlers;
     this.metrics =
         new DrainMetrics(
-            context.registry(), context.newWarningLogger(QueueDrainer.class), context.nanos());
+            context.registry(),
+            features.listener(),
+            context.newWarningLogger(QueueDrainer.class),
+            context.nanos());
   }
 
   Drain create() {

@@ -4,6 +4,7 @@ import io.delayline.config.Config;
 import io.delayline.feature.journal.IrregularRecords;
 import io.delayline.feature.journal.JournalRecoveryLog;
 import io.delayline.feature.journal.JournalWriter;
+import io.delayline.feature.journal.OverdueTargets;
 import io.delayline.feature.journal.QueueSettingsRecorder;
 import io.delayline.feature.journal.RunningSettingsRecorder;
 import io.delayline.feature.journal.SettingsRecorder;
@@ -32,7 +33,7 @@ final class JournalFactory {
   }
 
   RelayListener listener() {
-    return irregular;
+    return irregular.and(new OverdueTargets(writer, context.wall()));
   }
 
   RecoveryLog recoveryLog(Supplier<Map<String, String>> settings) {

@@ -85,7 +85,9 @@ final class RequestsFactory {
     context.lifecycle().addProblemCheck(missed::problem);
     context.lifecycle().addProblemCheck(service.log()::problem);
     isOn = config.cancellation().mode().honoursMarkers();
-    var definitions = new DefinitionWriter(wiring.index(), wiring.indexCalls(), context.wall());
+    var definitions =
+        new DefinitionWriter(
+            wiring.index(), wiring.indexCalls(), context.wall(), backlog::accepted);
     steps =
         new RequestSteps(
             service.handler(),

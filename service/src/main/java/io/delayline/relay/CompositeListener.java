@@ -53,6 +53,12 @@ record CompositeListener(RelayListener first, RelayListener second) implements R
   }
 
   @Override
+  public void postponed(DelayedMessage message) {
+    first.postponed(message);
+    second.postponed(message);
+  }
+
+  @Override
   public void rejected(DeadLetter letter) {
     first.rejected(letter);
     second.rejected(letter);

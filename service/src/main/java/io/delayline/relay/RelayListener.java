@@ -39,6 +39,9 @@ public interface RelayListener {
   /** The target topic has acknowledged the message, this long after its due time. */
   default void delivered(DelayedMessage message, Duration sinceDue) {}
 
+  /** An attempt has ended without settling the message, which stays in SQS. */
+  default void postponed(DelayedMessage message) {}
+
   /** The dead-letter topic has acknowledged the record. */
   default void rejected(DeadLetter letter) {}
 }

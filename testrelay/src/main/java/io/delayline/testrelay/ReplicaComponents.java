@@ -124,7 +124,7 @@ final class ReplicaComponents {
         new RequestSteps(
             cancellation.handler(),
             wiring.newIndexer(cancellation.handler(), (next, _) -> purges.mayDrop(next)),
-            Optional.of(new DefinitionWriter(index, wiring.indexCalls(), clock)));
+            Optional.of(new DefinitionWriter(index, wiring.indexCalls(), clock, _ -> {})));
     seriesReporter = new SeriesReporter(registry, events, warnings, clock);
   }
 

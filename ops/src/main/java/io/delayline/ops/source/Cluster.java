@@ -62,9 +62,9 @@ public interface Cluster extends AutoCloseable {
 
   /**
    * Returns the number of records that the producers which a partition remembers have written to
-   * it. Empty if the cluster does not say.
+   * it. It omits those whose last record is older than a time. Empty if the cluster does not say.
    */
-  OptionalLong recordsOfActiveProducers(SourcePartition partition);
+  OptionalLong recordsOfActiveProducers(SourcePartition partition, Instant since);
 
   String groupId();
 

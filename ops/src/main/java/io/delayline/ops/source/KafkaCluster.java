@@ -202,9 +202,9 @@ public final class KafkaCluster implements Cluster {
   }
 
   @Override
-  public OptionalLong recordsOfActiveProducers(SourcePartition partition) {
+  public OptionalLong recordsOfActiveProducers(SourcePartition partition, Instant since) {
     try {
-      return OptionalLong.of(admin().recordsOfActiveProducers(keyOf(partition)));
+      return OptionalLong.of(admin().recordsOfActiveProducers(keyOf(partition), since));
     } catch (KafkaException _) {
       return OptionalLong.empty();
     }

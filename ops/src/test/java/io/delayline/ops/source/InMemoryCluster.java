@@ -296,7 +296,7 @@ public final class InMemoryCluster implements Cluster {
   }
 
   @Override
-  public OptionalLong recordsOfActiveProducers(SourcePartition partition) {
+  public OptionalLong recordsOfActiveProducers(SourcePartition partition, Instant since) {
     return OptionalLong.of(0);
   }
 

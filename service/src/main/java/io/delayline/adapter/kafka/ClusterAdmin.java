@@ -2,6 +2,7 @@ package io.delayline.adapter.kafka;
 
 import io.delayline.adapter.kafka.internals.AuthenticationRetrier.TransientFailure;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -314,13 +315,16 @@ public final class ClusterAdmin implements AutoCloseable {
   /**
    * Returns the number of records that the idempotent producers which a partition remembers have
    * written to it. By default, it remembers a producer for a day after its last write.
+   *
+   * @param since omits the producers whose last record is older
    */
-  public long recordsOfActiveProducers(TopicPartition partition) {
+  public long recordsOfActiveProducers(TopicPartition partition, Instant since) {
     var options = new DescribeProducersOptions().timeoutMs(timeoutMs);
     return await(
             () -> admin.describeProducers(List.of(partition), options).partitionResult(partition))
         .activeProducers()
         .stream()
+        .filter(producer -> producer.lastTimestamp() >= since.toEpochMilli())
         .mapToLong(producer -> producer.lastSequence() + 1L)
         .sum();
   }

@@ -2,7 +2,6 @@ package io.delayline.feature.backlog;
 
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.relay.RelayListener;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.Tuning;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * earlier. All counts are flushed once no record has arrived for a while, which a steady load never
  * pays for.
  */
-public final class BacklogCounter implements RelayListener {
+public final class BacklogCounter {
   private static final Logger log = LoggerFactory.getLogger(BacklogCounter.class);
 
   /** Records due sooner are not counted. Also the minimum flush delay and the refresh interval. */
@@ -124,7 +123,6 @@ public final class BacklogCounter implements RelayListener {
     return time.map(Instant::getEpochSecond).orElse(0L);
   }
 
-  @Override
   public void accepted(DelayedMessage message) {
     count(message.due(), BacklogMinute.of(message.due(), message.source().size()));
   }
@@ -243,7 +241,6 @@ public final class BacklogCounter implements RelayListener {
     return start.map(hours::remove);
   }
 
-  @Override
   public void delivered(DelayedMessage message, Duration sinceDue) {
     // A message that was written overdue is no sign that its minute's burst is unfinished.
     if (message.source().timestamp().isBefore(message.due())) {

@@ -1,10 +1,12 @@
 package io.delayline.feature.journal;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /** Something that happened at about the time {@link #at}. */
 public sealed interface JournalEntry {
@@ -87,6 +89,28 @@ public sealed interface JournalEntry {
 
   /** Records that are due beyond the delay queue's range went to SQS instead of the table. */
   record Overflow(Instant at) implements JournalEntry {}
+
+  /**
+   * A replica has failed to deliver messages that are over half an hour late.
+   *
+   * @param oldestDue by target. The key {@link #OTHER_TARGETS} stands for any target.
+   */
+  record Overdue(Instant at, Map<String, Instant> oldestDue) implements JournalEntry {
+    public static final String OTHER_TARGETS = "*";
+
+    /** Keeps the item below 30 KB. */
+    private static final int MAX_TARGETS = 100;
+
+    Overdue plus(Overdue other) {
+      Map<String, Instant> all = new HashMap<>(oldestDue);
+      other.oldestDue.forEach((target, due) ->
+          all.merge(
+              all.size() < MAX_TARGETS || all.containsKey(target) ? target : OTHER_TARGETS,
+              due,
+              BinaryOperator.minBy(Instant::compareTo)));
+      return new Overdue(at.isAfter(other.at) ? at : other.at, all);
+    }
+  }
 
   /** All records of the mixed slices with these checksums have a new owner. */
   record Regrouped(Instant at, Set<String> checksums) implements JournalEntry {}

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -43,6 +44,7 @@ public final class JournalWriter {
   private final Host host;
   private final MergedEntry<Lag> lag;
   private final MergedEntry<Overflow> overflow;
+  private final MergedEntry<JournalEntry.Overdue> overdue;
   private final Deque<Regrouped> regrouped = new ArrayDeque<>();
   private int checksums;
 
@@ -54,6 +56,7 @@ public final class JournalWriter {
             new Lag(
                 later(a.at(), b.at()), a.oldest().isBefore(b.oldest()) ? a.oldest() : b.oldest()));
     overflow = new MergedEntry<>((a, b) -> new Overflow(later(a.at(), b.at())));
+    overdue = new MergedEntry<>(JournalEntry.Overdue::plus);
   }
 
   /**
@@ -64,6 +67,10 @@ public final class JournalWriter {
     if (timestamp.toEpochMilli() < host.wall().millis() - INTERVAL.toMillis()) {
       lag.add(new Lag(nowRoundedUp(), timestamp));
     }
+  }
+
+  void overdue(String target, Instant due) {
+    overdue.add(new JournalEntry.Overdue(nowRoundedUp(), Map.of(target, due)));
   }
 
   public void overflowed() {
@@ -96,6 +103,7 @@ public final class JournalWriter {
     try {
       overflow.write(interval);
       lag.write(interval);
+      overdue.write(interval);
       Optional<Regrouped> next = firstRegrouped();
       while (next.isPresent() && nanos() - end < 0) {
         overflow.write(Duration.ZERO);

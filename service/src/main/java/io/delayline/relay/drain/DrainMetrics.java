@@ -1,7 +1,9 @@
 package io.delayline.relay.drain;
 
 import io.delayline.codec.NewerBundleVersionException;
+import io.delayline.codec.WaitingDeadLetter;
 import io.delayline.model.PrintableText;
+import io.delayline.relay.RelayListener;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.RateLimitedLogger;
 import io.micrometer.core.instrument.Counter;
@@ -21,6 +23,7 @@ public final class DrainMetrics {
   final Counter expired;
   private final Counter unreadable;
   private final NewerBundleVersionTracker newer;
+  private final RelayListener listener;
   private final RateLimitedLogger warnings;
 
   /** Records requeued after an attempt that may have reached the target. */
@@ -29,7 +32,12 @@ public final class DrainMetrics {
   /**
    * @param nanos the monotonic clock, as {@link System#nanoTime}
    */
-  public DrainMetrics(MeterRegistry registry, RateLimitedLogger warnings, LongSupplier nanos) {
+  public DrainMetrics(
+      MeterRegistry registry,
+      RelayListener listener,
+      RateLimitedLogger warnings,
+      LongSupplier nanos) {
+    this.listener = listener;
     this.warnings = warnings;
     received = bundleCounter(registry, "received");
     rerouted = bundleCounter(registry, "rerouted");
@@ -39,6 +47,16 @@ public final class DrainMetrics {
     unreadable = bundleCounter(registry, "unreadable");
     newer = new NewerBundleVersionTracker(bundleCounter(registry, "newer"), nanos);
     possibleDuplicates = registry.counter(MeterNames.REDELIVERED);
+  }
+
+  /** Reports the messages that a lease ends without. */
+  void recordUnsettled(BundleLease lease) {
+    if (lease.contents() instanceof LeaseContents.Records records) {
+      lease.unsettled().stream()
+          .map(records.messages()::get)
+          .filter(message -> !WaitingDeadLetter.is(message))
+          .forEach(listener::postponed);
+    }
   }
 
   void recordUnreadable(String messageId, String reason) {

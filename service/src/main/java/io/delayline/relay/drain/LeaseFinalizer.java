@@ -75,6 +75,7 @@ public final class LeaseFinalizer {
   void finish(List<BundleLease> leases, Instant now, boolean isUrgent) throws InterruptedException {
     for (BundleLease lease : leases) {
       if (!lease.allSettled()) {
+        metrics.recordUnsettled(lease);
         requeueRemainder(lease, now);
       }
     }

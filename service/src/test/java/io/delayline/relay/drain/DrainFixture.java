@@ -112,7 +112,11 @@ public final class DrainFixture {
   public final QueueDrainer drainer;
   final List<String> warnings = new ArrayList<>();
   final DrainMetrics metrics =
-      new DrainMetrics(registry, new RateLimitedLogger(clock::nanos, warnings::add), clock::nanos);
+      new DrainMetrics(
+          registry,
+          RelayListener.NONE,
+          new RateLimitedLogger(clock::nanos, warnings::add),
+          clock::nanos);
   boolean mayReceive = true;
   int backlogReports;
 

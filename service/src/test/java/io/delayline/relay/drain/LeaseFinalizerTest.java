@@ -14,6 +14,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.RelayListener;
 import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.relay.queue.FakeDelayQueue.QueueCall;
@@ -70,6 +71,7 @@ class LeaseFinalizerTest {
           clock::nanos,
           new DrainMetrics(
               new SimpleMeterRegistry(),
+              RelayListener.NONE,
               new RateLimitedLogger(clock::nanos, line -> {}),
               clock::nanos));
 

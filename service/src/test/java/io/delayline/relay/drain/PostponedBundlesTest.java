@@ -17,6 +17,7 @@ import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.DeliveryHold;
+import io.delayline.relay.RelayListener;
 import io.delayline.relay.queue.DelayQueue.QueueLimits;
 import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
 import io.delayline.relay.queue.FakeDelayQueue;
@@ -88,6 +89,7 @@ class PostponedBundlesTest {
           clock::nanos,
           new DrainMetrics(
               new SimpleMeterRegistry(),
+              RelayListener.NONE,
               new RateLimitedLogger(clock::nanos, _ -> {}),
               clock::nanos));
 

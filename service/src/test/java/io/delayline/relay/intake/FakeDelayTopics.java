@@ -150,6 +150,10 @@ public final class FakeDelayTopics {
     offline.add(partition);
   }
 
+  public synchronized boolean hasOfflinePartition() {
+    return !offline.isEmpty();
+  }
+
   public synchronized void unblock(SourcePartition partition) {
     blockedAt.remove(partition);
     offline.remove(partition);

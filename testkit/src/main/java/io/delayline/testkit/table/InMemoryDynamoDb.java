@@ -8,6 +8,8 @@ import software.amazon.awssdk.core.util.SdkAutoConstructList;
 import software.amazon.awssdk.core.util.SdkAutoConstructMap;
 import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.DeleteItemRequest;
+import software.amazon.awssdk.services.dynamodb.model.DescribeTableRequest;
+import software.amazon.awssdk.services.dynamodb.model.DescribeTableResponse;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbResponse;
 import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementRequest;
@@ -58,6 +60,8 @@ public record InMemoryDynamoDb(TableItems items, TableBehavior behavior)
       return switch (request) {
         case GetItemRequest get -> reads.get(get);
         case QueryRequest query -> reads.query(query);
+        case DescribeTableRequest _ ->
+            DescribeTableResponse.builder().table(it -> it.tableName(items.name())).build();
         case ScanRequest scan -> reads.scan(scan);
         case ExecuteStatementRequest select -> reads.select(select);
         case PutItemRequest put -> writes.put(put);

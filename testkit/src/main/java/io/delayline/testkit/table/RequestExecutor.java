@@ -5,6 +5,8 @@ import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.DeleteItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.DeleteItemResponse;
+import software.amazon.awssdk.services.dynamodb.model.DescribeTableRequest;
+import software.amazon.awssdk.services.dynamodb.model.DescribeTableResponse;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbResponse;
 import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementRequest;
@@ -54,6 +56,11 @@ public interface RequestExecutor extends DynamoDbClient {
   @Override
   default QueryResponse query(QueryRequest request) {
     return (QueryResponse) execute(request);
+  }
+
+  @Override
+  default DescribeTableResponse describeTable(DescribeTableRequest request) {
+    return (DescribeTableResponse) execute(request);
   }
 
   @Override

@@ -1,9 +1,11 @@
 package io.delayline.ops.fact.output;
 
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.fact.topic.PartitionSizes;
 import io.delayline.ops.fact.topic.TopicRetention;
 import io.delayline.ops.source.Cluster;
 import io.delayline.ops.source.Scan;
+import io.delayline.ops.source.TopicReader;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,19 +44,36 @@ public record Outputs(Cluster cluster, InstantSource wall) {
    * @param since empty for the beginning
    */
   public Coverage readAll(String topic, Optional<Instant> since, Consumer<Output> visitor) {
+    return readAll(topic, since, cluster::reader, visitor);
+  }
+
+  private Coverage readAll(
+      String topic, Optional<Instant> since, Supplier<TopicReader> open, Consumer<Output> visitor) {
     return attempt(
         topic,
         () -> {
-          cluster.forEach(
-              Scan.of(topic).since(since), record -> visitor.accept(new Output(record)));
+          var sizes = new PartitionSizes();
+          try (TopicReader reader = open.get()) {
+            reader.scan(
+                Scan.of(topic).since(since),
+                record -> {
+                  sizes.add(record);
+                  visitor.accept(new Output(record));
+                  return true;
+                });
+          }
           return new Coverage.Retained(
-              new TopicRetention(cluster, wall).completeSince(topic).orElse(Instant.MIN));
+              new TopicRetention(cluster, wall).completeSince(topic, sizes).orElse(Instant.MIN));
         });
   }
 
-  /** Returns the messages that a target has received since a time. */
+  /**
+   * Returns the messages that a target has received since a time, also behind another producer's
+   * open transaction.
+   */
   public ArrivedMessages deliveries(String target, Instant since) {
-    return ArrivedMessages.collect(visitor -> readAll(target, Optional.of(since), visitor), true);
+    return ArrivedMessages.collect(
+        visitor -> readAll(target, Optional.of(since), cluster::uncommittedReader, visitor), true);
   }
 
   /** Returns the messages that a dead-letter topic has received since a time. */

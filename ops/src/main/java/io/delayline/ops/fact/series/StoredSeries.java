@@ -159,7 +159,7 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
         position().origin(),
         position().timestamp(),
         claimed().orElse(null),
-        state.hasEnded() ? state.endsAt() : recurrence.flatMap(Recurrence::ends).orElse(null),
+        end(shown).orElse(null),
         ConcurrentReads.map(
             next,
             due ->
@@ -168,6 +168,17 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
                     LOCAL_TIME.format(due.atZone(zoneId(zone))),
                     isCancelled.test(occurrence(due)))),
         Stream.concat(scheduleNote().stream(), purgeNote.stream()).toList());
+  }
+
+  /** The stored end of a finished series is just after its last occurrence. */
+  private Optional<Instant> end(SeriesView.State shown) {
+    Optional<Instant> defined = recurrence.flatMap(Recurrence::ends);
+    boolean isFinished = shown == SeriesView.State.ENDED && defined.isPresent() && hasReachedEnd();
+    return state.hasEnded() && !isFinished ? Optional.of(state.endsAt()) : defined;
+  }
+
+  private boolean hasReachedEnd() {
+    return after(state.lastClaimed()).isEmpty() || after(state.endsAt()).isEmpty();
   }
 
   private Optional<String> scheduleNote() {
@@ -205,7 +216,7 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
   }
 
   private String endedDetail() {
-    return after(state.lastClaimed()).isEmpty() || after(state.endsAt()).isEmpty()
+    return hasReachedEnd()
         ? "The series has reached its delay-ends."
         : "The series has ended early, without a cancel. 'delayline find --history' shows"
             + " why. Send the definition again to restart it.";

@@ -4,6 +4,7 @@ import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.model.SourcePartition;
 import io.delayline.ops.source.Cluster;
 import io.delayline.ops.source.PartitionRange;
+import io.delayline.ops.source.TopicFacts;
 import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
@@ -45,6 +46,14 @@ public record TopicRetention(Cluster cluster, InstantSource wall) {
    * @throws ConfigurationException if the topic's configs may not be described
    */
   public Optional<Instant> completeSince(String topic) {
+    return completeSince(topic, new PartitionSizes());
+  }
+
+  /**
+   * Like the other method, with what a reading has seen. A size limit never shrinks a partition
+   * below that limit, so a smaller partition has lost its latest deleted record by age.
+   */
+  public Optional<Instant> completeSince(String topic, PartitionSizes sizes) {
     Map<String, String> configs = cluster.configs(topic);
     String policy = configs.get("cleanup.policy");
     if (policy == null) {
@@ -58,11 +67,14 @@ public record TopicRetention(Cluster cluster, InstantSource wall) {
     long millis = Long.parseLong(configs.getOrDefault(RETENTION_MS, "-1"));
     long bytes = Long.parseLong(configs.getOrDefault("retention.bytes", "-1"));
     Instant retained = wall.instant().minusMillis(millis);
-    boolean onlyByAge = millis >= 0 && bytes < 0;
+    long maxBatchBytes = new TopicFacts(false, 0, configs).maxBatchBytes();
     return latestStart(
         cluster.ranges(List.of(topic)),
         (range, oldest) ->
-            onlyByAge && retained.isBefore(oldest) && !mayHaveDeletedEarly(range)
+            millis >= 0
+                    && (bytes < 0 || sizes.atMost(range, maxBatchBytes) < bytes)
+                    && retained.isBefore(oldest)
+                    && !mayHaveDeletedEarly(range, retained)
                 ? retained
                 : oldest);
   }
@@ -73,7 +85,8 @@ public record TopicRetention(Cluster cluster, InstantSource wall) {
    *
    * @param ranges those of the topics' partitions
    */
-  public List<String> mayHaveDeletedSince(Collection<PartitionRange> ranges, Instant time) {
+  public List<String> mayHaveDeletedSince(
+      Collection<PartitionRange> ranges, Instant time, PartitionSizes sizes) {
     List<PartitionRange> cut = withDeletions(ranges);
     Map<SourcePartition, RecordPosition> firsts = firstSince(cut, time);
     return cut.stream()
@@ -83,13 +96,13 @@ public record TopicRetention(Cluster cluster, InstantSource wall) {
         })
         .map(range -> range.partition().topic())
         .distinct()
-        .filter(topic -> mayBeIncomplete(topic, time))
+        .filter(topic -> mayBeIncomplete(topic, time, sizes))
         .toList();
   }
 
-  private boolean mayBeIncomplete(String topic, Instant since) {
+  private boolean mayBeIncomplete(String topic, Instant since, PartitionSizes sizes) {
     try {
-      return completeSince(topic).filter(since::isBefore).isPresent();
+      return completeSince(topic, sizes).filter(since::isBefore).isPresent();
     } catch (ConfigurationException _) {
       return true;
     }
@@ -130,8 +143,8 @@ public record TopicRetention(Cluster cluster, InstantSource wall) {
    * leave a partition with fewer records than its recent producers have written. Not every cluster
    * describes its producers.
    */
-  private boolean mayHaveDeletedEarly(PartitionRange range) {
-    return cluster.recordsOfActiveProducers(range.partition()).orElse(Long.MAX_VALUE)
+  private boolean mayHaveDeletedEarly(PartitionRange range, Instant retained) {
+    return cluster.recordsOfActiveProducers(range.partition(), retained).orElse(Long.MAX_VALUE)
         > range.end() - range.begin();
   }
 }

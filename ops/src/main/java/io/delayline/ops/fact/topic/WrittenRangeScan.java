@@ -43,10 +43,12 @@ public record WrittenRangeScan(Cluster cluster, SettingsTimeline settings, Insta
       Consumer<DelayedMessage> sink,
       Predicate<SourceRecord> later) {
     Set<String> topics = settings.config().topics().delayTopics();
+    var sizes = new PartitionSizes();
     boolean complete =
         cluster.forEach(
             Scan.of(topics).since(range.writtenFrom()).within(time.dividedBy(topics.size())),
             record -> {
+              sizes.add(record);
               Instant written = record.timestamp();
               if (range.contains(written)
                   || (written.isAfter(range.writtenTo()) && later.test(record))) {
@@ -61,7 +63,7 @@ public record WrittenRangeScan(Cluster cluster, SettingsTimeline settings, Insta
     var retention = new TopicRetention(cluster, wall);
     return new ScanCoverage(
         complete,
-        !retention.mayHaveDeletedSince(ranges, range.writtenFrom()).isEmpty(),
+        !retention.mayHaveDeletedSince(ranges, range.writtenFrom(), sizes).isEmpty(),
         complete
             ? 0
             : offsetSum(ranges, range.writtenTo().plusMillis(1))

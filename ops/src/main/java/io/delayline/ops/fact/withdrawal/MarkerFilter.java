@@ -1,7 +1,6 @@
 package io.delayline.ops.fact.withdrawal;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.log.CancelLog;
 import io.delayline.feature.requests.marker.CancelKey;
@@ -11,6 +10,7 @@ import io.delayline.feature.requests.marker.MarkerRange;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.ops.fact.stored.BundleReader;
+import io.delayline.ops.fact.stored.SeriesPages;
 import io.delayline.ops.fact.stored.TableScanner;
 import io.delayline.ops.source.table.Table;
 import java.time.Duration;
@@ -19,7 +19,6 @@ import java.time.InstantSource;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,8 +28,6 @@ import java.util.function.Consumer;
 final class MarkerFilter {
   /** 8 MiB. With a million markers, 1.5 % of the other messages are looked up in vain. */
   private static final int BITS = 1 << 26;
-
-  private static final int SERIES_PAGE_SIZE = 500;
 
   /** The hashes of the markers' subjects. */
   private final BitSet subjects = new BitSet(BITS);
@@ -62,12 +59,8 @@ final class MarkerFilter {
 
   private static BitSet runningSeries(SeriesStore index) {
     var ids = new BitSet();
-    Optional<IndexEntry> after = Optional.empty();
-    do {
-      List<IndexEntry> page = index.list(Optional.empty(), after, SERIES_PAGE_SIZE);
-      page.forEach(entry -> ids.set(bit(entry.key())));
-      after = page.size() < SERIES_PAGE_SIZE ? Optional.empty() : Optional.of(page.getLast());
-    } while (after.isPresent());
+    SeriesPages.forEach(
+        index, Optional.empty(), page -> page.forEach(entry -> ids.set(bit(entry.key()))));
     return ids;
   }
 

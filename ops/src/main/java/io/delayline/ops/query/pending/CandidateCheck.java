@@ -122,7 +122,12 @@ final class CandidateCheck {
     Map<Boolean, List<Candidate>> byCall =
         take().stream().collect(Collectors.partitioningBy(each -> mayCall(each.message())));
     byCall.getOrDefault(false, List.of()).forEach(this::check);
-    ConcurrentReads.forEach(byCall.getOrDefault(true, List.of()), this::check);
+    ConcurrentReads.forEach(
+        byCall.getOrDefault(true, List.of()),
+        candidate -> {
+          sources.table().maintenance().awaitShare();
+          check(candidate);
+        });
   }
 
   private boolean mayCall(DelayedMessage message) {
@@ -131,8 +136,8 @@ final class CandidateCheck {
 
   private void check(Candidate candidate) {
     DelayedMessage message = candidate.message();
-    if (!delivered.isOutstanding(message, candidate.isUntouched())
-        || !sources.withdrawals().willArrive(message)) {
+    if (!delivered.isOutstanding(
+        message, candidate.isUntouched(), sources.withdrawals()::willArrive)) {
       return;
     }
     if (message.chunks().isEmpty() || (!payload && filter.key() == null)) {
@@ -141,6 +146,7 @@ final class CandidateCheck {
     }
     loads.acquireUninterruptibly();
     try {
+      sources.table().maintenance().awaitShare();
       DelayedMessage whole = bundles.withPayload(message, sources.stores().chunkStore()::read);
       if (filter.hasKey(whole.source())) {
         sink.accept(candidate.position(), payload ? whole : message);

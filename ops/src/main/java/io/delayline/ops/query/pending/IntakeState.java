@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How far intake was when a listing began. It is read before the table, so a record that is not
@@ -19,13 +20,10 @@ import java.util.Optional;
  *
  * @param unreadSince the timestamp of the oldest unread record, if that is longer ago than the
  *     guaranteed margin of a cancel
- * @param regularSince the time since which intake has committed no irregular record
+ * @param readAt stands in for the time of the last irregular record, if a commit does not tell it
  */
 record IntakeState(
-    GroupOffsets offsets,
-    boolean hasReplicas,
-    Optional<Instant> unreadSince,
-    Instant regularSince) {
+    GroupOffsets offsets, boolean hasReplicas, Optional<Instant> unreadSince, Instant readAt) {
   static IntakeState read(Cluster cluster, Config config, InstantSource wall) {
     GroupOffsets offsets = GroupOffsets.read(cluster, config.topics().delayTopics());
     Instant now = wall.instant();
@@ -33,9 +31,14 @@ record IntakeState(
         offsets,
         !cluster.members().addresses().isEmpty(),
         unreadSince(cluster, offsets, now.minus(config.cancelPolicy().guaranteedMargin())),
-        offsets.commits().values().stream()
-            .map(commit -> commit.regularSince().orElse(now))
-            .reduce(Instant.EPOCH, SearchRange::max));
+        now);
+  }
+
+  /** Returns the times at which the replicas last handled an irregular record. */
+  Stream<Instant> irregularTimes() {
+    return offsets.commits().values().stream()
+        .map(commit -> commit.regularSince().orElse(readAt))
+        .distinct();
   }
 
   private static Optional<Instant> unreadSince(

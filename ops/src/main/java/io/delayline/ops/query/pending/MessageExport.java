@@ -70,7 +70,7 @@ public final class MessageExport {
       // The table is still worth exporting if Kafka is lost. The reader notes what is missing.
     }
     var all = new PendingFilter(Instant.EPOCH, MessageId.LATEST_DUE, topic, key);
-    var reader = new PendingReader(sources.get(), all, PendingCursor.FIRST, true);
+    var reader = PendingReader.complete(sources.get(), all, PendingCursor.FIRST, progress);
     Instant now = reader.range().now();
     SeriesSearch search = reader.series();
     search.forEach(

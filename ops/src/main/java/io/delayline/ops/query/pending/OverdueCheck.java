@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -51,13 +52,16 @@ final class OverdueCheck {
    * Returns whether a message is still to be delivered, or may be.
    *
    * @param isUntouched whether no replica has committed the record, or promoted the row
+   * @param willArrive is asked before a message counts as late, because a withdrawn one is not
    */
-  boolean isOutstanding(DelayedMessage message, boolean isUntouched) {
+  boolean isOutstanding(
+      DelayedMessage message, boolean isUntouched, Predicate<DelayedMessage> willArrive) {
     if (message.due().isAfter(range.now())) {
-      return true;
+      return willArrive.test(message);
     }
     return topicsOf(message)
             .noneMatch(topic -> arrivedIn(topic).filter(it -> it.has(message)).isPresent())
+        && willArrive.test(message)
         && (isUntouched || isLate(message));
   }
 

@@ -121,7 +121,7 @@ public final class PendingCounter {
     var sink = new TimedSink(Deadline.after(timeLimit), visitor);
     var search =
         new FutureTask<List<String>>(() -> {
-          var reader = new PendingReader(opened, filter, PendingCursor.FIRST, true);
+          var reader = PendingReader.interactive(opened, filter, PendingCursor.FIRST);
           if (!isWorthwhile.test(reader.range())) {
             return List.of();
           }

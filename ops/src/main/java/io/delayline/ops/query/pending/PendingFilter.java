@@ -6,6 +6,7 @@ import io.delayline.model.SourceRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +25,15 @@ public record PendingFilter(
     @Nullable String key,
     Duration lookBack) {
 
+  private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
+
   public PendingFilter(
       @Nullable Instant from, @Nullable Instant to, @Nullable String topic, @Nullable String key) {
     this(from, to, topic, key, Duration.ZERO);
+  }
+
+  Instant end(Instant now) {
+    return to != null ? to : Objects.requireNonNullElse(from, now).plus(DEFAULT_RANGE);
   }
 
   boolean hasTopic(String target) {

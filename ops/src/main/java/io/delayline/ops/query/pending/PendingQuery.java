@@ -85,7 +85,10 @@ public final class PendingQuery {
       Consumer<DelayedMessage> visitor,
       Consumer<String> progress) {
     PendingCursor after = cursor == null ? PendingCursor.FIRST : PendingCursor.parse(cursor);
-    var reader = new PendingReader(sources.get(), filter, after, true);
+    PendingReader reader =
+        effort.isInteractive()
+            ? PendingReader.interactive(sources.get(), filter, after)
+            : PendingReader.complete(sources.get(), filter, after, progress);
     try (var earliest = new EarliestMessages((int) effort.messages(), heapBytes / HEAP_DIVISOR)) {
       Instant reached = reader.readMessages(earliest, effort, payload, progress);
       reader.series().offerOccurrences(earliest, effort.isInteractive());
@@ -107,7 +110,7 @@ public final class PendingQuery {
   public void searchTable(String topic, Deadline deadline, Consumer<DelayedMessage> visitor) {
     var sink = new TimedSink(deadline, visitor);
     var filter = new PendingFilter(null, MessageId.LATEST_DUE, topic, null);
-    var reader = new PendingReader(sources.get(), filter, PendingCursor.FIRST, false);
+    var reader = PendingReader.ofTable(sources.get(), filter);
     reader.series().offerOccurrences(sink, true);
     reader.readMessages(
         sink, new PendingReader.Effort(Long.MAX_VALUE, true, _ -> true), false, _ -> {});

@@ -1,17 +1,22 @@
 package io.delayline.ops.query.pending;
 
+import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.fact.output.Outputs;
 import io.delayline.ops.fact.stored.BundleReader;
 import io.delayline.ops.source.table.RetryingObjectStore;
 import io.delayline.ops.source.table.Table;
 import io.delayline.runtime.ConfigurationException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -33,6 +38,9 @@ final class PendingReader {
   /** Bounds the notes about single rows, messages and series. */
   private static final int MAX_NOTES = 20;
 
+  /** Kafka aborts a transaction after a minute, unless its producer has asked for more. */
+  private static final Duration TRANSACTION_TIME = Duration.ofSeconds(75);
+
   /**
    * How much a listing may cost.
    *
@@ -53,22 +61,53 @@ final class PendingReader {
   private final SearchRange range;
   private final OverdueCheck delivered;
 
+  /** Reads Kafka and the table, and outwaits a healthy transaction. */
+  static PendingReader complete(
+      PendingSources sources,
+      PendingFilter filter,
+      PendingCursor after,
+      Consumer<String> progress) {
+    var transactions = new OpenTransactions(sources, filter, TRANSACTION_TIME);
+    return new PendingReader(sources, filter, after, Optional.of(transactions), progress);
+  }
+
+  /** Reads Kafka and the table, for a user who waits. */
+  static PendingReader interactive(
+      PendingSources sources, PendingFilter filter, PendingCursor after) {
+    var transactions = new OpenTransactions(sources, filter, TopicSearch.INTERACTIVE_TIME);
+    return new PendingReader(sources, filter, after, Optional.of(transactions), _ -> {});
+  }
+
+  /** Lists only what the table has. */
+  static PendingReader ofTable(PendingSources sources, PendingFilter filter) {
+    return new PendingReader(sources, filter, PendingCursor.FIRST, Optional.empty(), _ -> {});
+  }
+
   /**
-   * @param readsKafka false to list only what the table has
+   * @param transactions empty if Kafka is not read
    */
-  PendingReader(
-      PendingSources sources, PendingFilter filter, PendingCursor after, boolean readsKafka) {
+  private PendingReader(
+      PendingSources sources,
+      PendingFilter filter,
+      PendingCursor after,
+      Optional<OpenTransactions> transactions,
+      Consumer<String> progress) {
     this.sources = sources;
     this.filter = filter;
+    this.intake = transactions.flatMap(open -> readIntake(open, progress));
     sources.withdrawals().purges().note().ifPresent(this::note);
-    this.intake = readsKafka ? readIntake() : Optional.empty();
     this.range = SearchRange.of(sources, intake, filter, after);
     Optional<Outputs> outputs = intake.map(_ -> new Outputs(sources.cluster(), sources.wall()));
     this.delivered = new OverdueCheck(outputs, sources.config(), range, this::note);
   }
 
-  private Optional<IntakeState> readIntake() {
+  private Optional<IntakeState> readIntake(OpenTransactions open, Consumer<String> progress) {
     try {
+      for (String topic : open.await(progress)) {
+        note(
+            "Records of the topic %s can be missing, because a producer's transaction is open. Try again when it has ended, or select a target that it does not concern."
+                .formatted(topic));
+      }
       return Optional.of(IntakeState.read(sources.cluster(), sources.config(), sources.wall()));
     } catch (ConfigurationException | ServiceUnavailableException e) {
       note(
@@ -111,7 +150,29 @@ final class PendingReader {
         new RowSearch(sources, range, check, bundles, this::note, progress).run(effort);
     intake.ifPresent(state ->
         new TopicSearch(sources, state, filter, range, check, this::note).run(effort, progress));
+    if (range.omitsEarlier()) {
+      noteOverdueTargets();
+    }
     return reached;
+  }
+
+  /** Messages from before the search can still be pending. The replicas note their targets. */
+  private void noteOverdueTargets() {
+    Instant since = range.stalledSince().minus(SearchRange.JOURNAL_DELAY);
+    Map<String, Instant> oldest = new TreeMap<>();
+    for (var entry : sources.stores().journal().read(JournalEntry.Overdue.class, since)) {
+      entry.oldestDue().forEach((target, due) -> oldest.merge(target, due, SearchRange::min));
+    }
+    oldest.forEach((target, due) -> {
+      boolean isOther = target.equals(JournalEntry.Overdue.OTHER_TARGETS);
+      if ((isOther || filter.hasTopic(target))
+          && due.isBefore(SearchRange.min(range.from(), range.to()))) {
+        note(
+            "Messages for %s that were due from %s to %s can be missing, because the replicas cannot deliver them. Try again two minutes after they have arrived."
+                .formatted(
+                    isOther ? "further targets" : PrintableText.quoted(target), due, range.from()));
+      }
+    });
   }
 
   private synchronized void note(String note) {

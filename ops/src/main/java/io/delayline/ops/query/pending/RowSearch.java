@@ -228,6 +228,7 @@ final class RowSearch {
         }
         second = nextRowSecond(second + 1, nextDue);
       }
+      sources.table().maintenance().awaitShare();
       Iterator<ParkedStore.RowPage> pages = ConcurrentReads.map(keys, this::firstPage).iterator();
       keys.forEach(key -> offer(key, rows.readFrom(key, pages.next())));
       check.flush();
@@ -324,7 +325,7 @@ final class RowSearch {
     return slices.isMixed(slice)
         && (key.key().second() < mixedFrom
             || (at != null
-                && range.overflowSince().isEmpty()
+                && !range.mayHaveOverflowed()
                 && at.plus(sources.queueRange())
                     .isBefore(SearchRange.max(range.from(), slice.firstDue()))));
   }

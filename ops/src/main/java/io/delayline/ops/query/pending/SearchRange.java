@@ -2,13 +2,13 @@ package io.delayline.ops.query.pending;
 
 import io.delayline.config.Config;
 import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.journal.JournalStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.ops.fact.stored.PromotionProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,7 +19,9 @@ import java.util.stream.Stream;
  * @param from the search begins here. An earlier message counts only if no replica has reached it.
  * @param to exclusive, and a whole second
  * @param stalledSince running replicas have had no known reason to hold an earlier message
- * @param overflowSince present if SQS may have irregular records. They were read after this time.
+ * @param mayHaveOverflowed whether SQS may have messages that are due beyond its range
+ * @param overflowSince present if their records can be older than the others in SQS. They were read
+ *     after this time.
  */
 record SearchRange(
     PendingCursor start,
@@ -27,18 +29,17 @@ record SearchRange(
     Instant to,
     Instant now,
     Instant stalledSince,
+    boolean mayHaveOverflowed,
     Optional<Instant> overflowSince) {
 
   /** How far back a listing looks for messages that running replicas deliver late. */
   static final Duration OVERDUE = Duration.ofHours(1);
 
-  private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
-
   /** The journal cannot say when an outage of the table began. A recovery assumes the same. */
   private static final Duration LONGEST_OUTAGE = Duration.ofHours(4);
 
-  /** The journal notes an overflow once a minute. */
-  private static final Duration JOURNAL_DELAY = Duration.ofMinutes(2);
+  /** The journal notes each kind of event once a minute. */
+  static final Duration JOURNAL_DELAY = Duration.ofMinutes(2);
 
   static SearchRange of(
       PendingSources sources,
@@ -53,16 +54,19 @@ record SearchRange(
       start = max(after, PendingCursor.before(filter.from().getEpochSecond()));
       from = stalledSince.minus(OVERDUE);
     }
-    Instant to =
-        Objects.requireNonNullElse(
-            filter.to(), Objects.requireNonNullElse(filter.from(), now).plus(DEFAULT_RANGE));
+    Instant to = filter.end(now);
+    Instant recent = stalledSince.minus(sources.queueRange()).minus(JOURNAL_DELAY);
+    List<Instant> irregular =
+        intake.stream().flatMap(IntakeState::irregularTimes).filter(recent::isBefore).toList();
+    Optional<Instant> overflowSince = overflowSince(sources, irregular, recent);
     return new SearchRange(
         start,
         max(from.truncatedTo(ChronoUnit.SECONDS), Instant.ofEpochSecond(start.second())),
         Instant.ofEpochSecond(to.minusNanos(1).getEpochSecond() + 1),
         now,
         stalledSince,
-        overflowSince(sources, intake, stalledSince));
+        overflowSince.isPresent() || !irregular.isEmpty(),
+        overflowSince);
   }
 
   private static Instant stalledSince(
@@ -84,26 +88,32 @@ record SearchRange(
   }
 
   /**
-   * A replica receives an overflowed bundle within the queue's range, and parks or notes it. The
-   * offset commits also show the irregular records whose journal entry is late or lost.
+   * A replica receives an overflowed bundle within the queue's range, and parks or notes it. An
+   * offset commit shows an irregular record too. That may have overflowed, with its journal entry
+   * late or lost, unless the journal has a lag at that time.
    */
   private static Optional<Instant> overflowSince(
-      PendingSources sources, Optional<IntakeState> intake, Instant stalledSince) {
-    Instant recent = stalledSince.minus(sources.queueRange()).minus(JOURNAL_DELAY);
+      PendingSources sources, List<Instant> irregular, Instant recent) {
+    JournalStore journal = sources.stores().journal();
+    List<JournalEntry.Lag> lags =
+        irregular.isEmpty()
+            ? List.of()
+            : journal.read(JournalEntry.Lag.class, recent.minus(JOURNAL_DELAY));
     List<Instant> times =
         Stream.concat(
-                sources
-                    .stores()
-                    .journal()
-                    .read(JournalEntry.Overflow.class, recent.minus(LONGEST_OUTAGE))
-                    .stream()
+                journal.read(JournalEntry.Overflow.class, recent.minus(LONGEST_OUTAGE)).stream()
                     .map(JournalEntry.Overflow::at),
-                intake.map(IntakeState::regularSince).filter(recent::isBefore).stream())
+                irregular.stream()
+                    .filter(time -> lags.stream().noneMatch(lag -> isNear(lag.at(), time))))
             .sorted()
             .toList();
     return times.isEmpty() || times.getLast().isBefore(recent)
         ? Optional.empty()
         : Optional.of(times.getFirst().minus(LONGEST_OUTAGE));
+  }
+
+  private static boolean isNear(Instant entry, Instant event) {
+    return Duration.between(entry, event).abs().compareTo(JOURNAL_DELAY) <= 0;
   }
 
   static <T extends Comparable<T>> T min(T one, T other) {

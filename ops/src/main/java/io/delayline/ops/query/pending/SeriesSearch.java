@@ -13,6 +13,7 @@ import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
 import io.delayline.model.Recurrence;
 import io.delayline.ops.base.ConcurrentReads;
+import io.delayline.ops.fact.stored.SeriesPages;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,8 +106,8 @@ record SeriesSearch(
 
   /** Visits the selected series concurrently. */
   void forEach(Predicate<IndexEntry> isWanted, Consumer<RunningSeries> visitor) {
-    pages(
-        sources,
+    SeriesPages.forEach(
+        sources.stores().idIndex(),
         Optional.ofNullable(filter.topic()),
         page ->
             ConcurrentReads.forEach(
@@ -115,18 +116,8 @@ record SeriesSearch(
                     Optional.of(entry).filter(isWanted).flatMap(this::read).ifPresent(visitor)));
   }
 
-  /** Visits the list of the series. */
-  static void pages(
-      PendingSources sources, Optional<String> topic, Consumer<List<IndexEntry>> visitor) {
-    Optional<IndexEntry> after = Optional.empty();
-    do {
-      List<IndexEntry> page = sources.stores().idIndex().list(topic, after, PAGE_SIZE);
-      visitor.accept(page);
-      after = page.size() < PAGE_SIZE ? Optional.empty() : Optional.of(page.getLast());
-    } while (after.isPresent());
-  }
-
   private Optional<RunningSeries> read(IndexEntry listed) {
+    sources.table().maintenance().awaitShare();
     SeriesStore index = sources.stores().idIndex();
     SeriesState state = index.state(listed).filter(each -> !each.hasEnded()).orElse(null);
     if (state == null) {
@@ -167,14 +158,20 @@ record SeriesSearch(
             .filter(due ->
                 due.isAfter(state.startsAfter()) && !due.isAfter(now) && range.contains(due, false))
             .map(at)
-            .filter(occurrence -> delivered.isOutstanding(occurrence, false));
+            .filter(
+                each -> delivered.isOutstanding(each, false, sources.withdrawals()::willArrive));
     Stream<DelayedMessage> missed =
-        times.after(state.passedUpTo(now)).filter(due -> !due.isAfter(now)).map(at).stream();
+        times
+            .after(state.passedUpTo(now))
+            .filter(due -> !due.isAfter(now))
+            .map(at)
+            .filter(sources.withdrawals()::willArrive)
+            .stream();
     return new RunningSeries(
         state.definition(),
         times,
         definition,
-        Stream.concat(claimed, missed).filter(sources.withdrawals()::willArrive).toList(),
+        Stream.concat(claimed, missed).toList(),
         times.after(SearchRange.max(now, state.startsAfter())));
   }
 

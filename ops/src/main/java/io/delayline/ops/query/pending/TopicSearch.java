@@ -9,6 +9,7 @@ import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Deadline;
+import io.delayline.ops.fact.topic.PartitionSizes;
 import io.delayline.ops.fact.topic.TopicRetention;
 import io.delayline.ops.source.PartitionRange;
 import io.delayline.ops.source.Scan;
@@ -16,8 +17,6 @@ import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.relay.headers.DeferrableRecords;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -35,10 +34,7 @@ record TopicSearch(
     CandidateCheck check,
     Consumer<String> notes) {
 
-  private static final Duration INTERACTIVE_TIME = Duration.ofSeconds(2);
-
-  /** Most transactions end much sooner. */
-  private static final Duration TRANSACTION_TIME = Duration.ofSeconds(2);
+  static final Duration INTERACTIVE_TIME = Duration.ofSeconds(2);
 
   /** Healthy replicas have committed a record by then. A listing may miss a younger request. */
   static final Duration INTAKE_TIME = Duration.ofSeconds(10);
@@ -53,11 +49,7 @@ record TopicSearch(
         sources.stores().journal().read(JournalEntry.Lag.class, readSince).stream()
             .map(JournalEntry.Lag::oldest)
             .reduce(regularSince, SearchRange::min);
-    topicsBehindTransactions()
-        .forEach(topic ->
-            notes.accept(
-                "The last records of the topic %s are missing, because a producer's transaction is open. Try again when it has ended."
-                    .formatted(topic)));
+    var sizes = new PartitionSizes();
     var records = new AtomicLong();
     var unreadRequests = new AtomicLong();
     boolean isComplete =
@@ -71,6 +63,7 @@ record TopicSearch(
                     progress.accept(
                         "%,d records of the delay topics read".formatted(records.get()));
                   }
+                  sizes.add(record);
                   if (offer(record)) {
                     unreadRequests.incrementAndGet();
                   }
@@ -86,7 +79,7 @@ record TopicSearch(
     }
     if (readSince.isBefore(range.now())) {
       new TopicRetention(sources.cluster(), sources.wall())
-          .mayHaveDeletedSince(intake.offsets().ranges().values(), regularSince)
+          .mayHaveDeletedSince(intake.offsets().ranges().values(), regularSince, sizes)
           .forEach(topic ->
               notes.accept(
                   "Messages in SQS can be missing, because the topic %s may have deleted records since %s. Raise its retention, and grant DescribeConfigs on it."
@@ -101,36 +94,11 @@ record TopicSearch(
     return Scan.of(sources.config().topics().delayTopics()).from(starts);
   }
 
-  /** Returns the topics in which a transaction that stays open hides records of this listing. */
-  private List<String> topicsBehindTransactions() {
-    Deadline deadline = Deadline.after(TRANSACTION_TIME, sources.host());
-    List<String> behind = hiding(intake.offsets().ranges().values());
-    while (!behind.isEmpty()) {
-      behind = hiding(sources.cluster().ranges(behind));
-      if (behind.isEmpty() || deadline.hasPassed()) {
-        break;
-      }
-      Deadline.after(TRANSACTION_TIME.dividedBy(5), sources.host()).await();
-    }
-    return behind;
-  }
-
-  private List<String> hiding(Collection<PartitionRange> ranges) {
-    return ranges.stream()
-        .filter(now -> {
-          PartitionRange before = intake.offsets().ranges().get(now.partition());
-          return before != null && now.stableEnd() < before.end();
-        })
-        .map(each -> each.partition().topic())
-        .distinct()
-        .toList();
-  }
-
   /** Returns whether the record is a request that the replicas should have read. */
   private boolean offer(SourceRecord record) {
     boolean isUnread = intake.offsets().isUnread(record.origin());
     Instant end =
-        isUnread || range.overflowSince().isPresent()
+        isUnread || range.mayHaveOverflowed()
             ? range.to()
             : SearchRange.min(range.to(), range.now().plus(sources.queueRange()));
     if (!isUnread && DeferrableRecords.earliestTime(record).filter(end::isBefore).isPresent()) {
@@ -141,12 +109,14 @@ record TopicSearch(
         .messageToDeliver()
         .filter(each -> each.due().isBefore(end))
         .ifPresent(message -> check.offerRecord(message, isUnread));
+    PartitionRange atStart = intake.offsets().ranges().get(SourcePartition.of(record.origin()));
     return isUnread
+        && (atStart == null || record.origin().offset() < atStart.stableEnd())
         && record.timestamp().isBefore(range.now().minus(INTAKE_TIME))
         && requestTarget(decoded).filter(filter::hasTopic).isPresent();
   }
 
-  private static Optional<String> requestTarget(DecodedRecord decoded) {
+  static Optional<String> requestTarget(DecodedRecord decoded) {
     return switch (decoded) {
       case CancelRecord(CancelRequest cancel, _) -> Optional.of(cancel.subject().topic());
       case IndexedRecord(IndexEntry entry, _)

@@ -53,7 +53,7 @@ public final class AwsClients implements AutoCloseable {
         name,
         plain,
         DynamoStores::withRetries,
-        () -> new DynamoTableMaintenance(dynamo.get(), name, metrics));
+        new Lazy<>(() -> new DynamoTableMaintenance(dynamo.get(), name, metrics)));
   }
 
   public DelayQueue delayQueue() {
@@ -129,12 +129,8 @@ public final class AwsClients implements AutoCloseable {
 
     @Override
     public Table outlastingOutages() {
-      // The scans of a long command keep the pace that the earlier ones have found.
       return new DynamoTable(
-          name,
-          plain,
-          each -> each.through(() -> new BulkCaller(BulkRetrier.SHARED)),
-          new Lazy<>(maintenance));
+          name, plain, each -> each.through(() -> new BulkCaller(BulkRetrier.SHARED)), maintenance);
     }
   }
 }

@@ -15,6 +15,17 @@ public interface TableMaintenance {
   /** Reads one part of the table with strong consistency, in no particular order. */
   void scan(int segment, Consumer<ScannedItem> visitor);
 
+  /** Like {@link #scan}, but leaves half of the table's read capacity to the replicas. */
+  default void scanBesideReplicas(int segment, Consumer<ScannedItem> visitor) {
+    scan(segment, visitor);
+  }
+
+  /**
+   * Waits until the command's other reads fit into that half too. It waits only once a scan or
+   * {@link #bytes} has learned the capacity.
+   */
+  default void awaitShare() {}
+
   /** Returns the size of the table in bytes, which DynamoDB updates about every six hours. */
   long bytes();
 

@@ -43,7 +43,7 @@ class OutputsTest {
 
   @Test
   void coversOnlyWhatTheTopicHasRetained() {
-    cluster.configure("orders", "retention.bytes", "1000");
+    cluster.configure("orders", "retention.bytes", "10");
     deliver(message(Instant.EPOCH, NOON.minusSeconds(60)));
     deliver(message(Instant.EPOCH, NOON));
     cluster.deleteBefore(ORDERS, 1);

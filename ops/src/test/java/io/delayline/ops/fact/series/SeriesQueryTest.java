@@ -92,6 +92,17 @@ class SeriesQueryTest {
   }
 
   @Test
+  void aFinishedSeriesShowsTheEndOfItsDefinition() {
+    Instant ends = START.plusSeconds(90);
+    IndexEntry series =
+        fixture.define("finished", 0, Map.of("delay-every", "1m", "delay-ends", ends.toString()));
+    fixture.claim(series, 60);
+    fixture.end(series, 61);
+
+    assertThat(show("finished").endsAt()).isEqualTo(ends);
+  }
+
+  @Test
   void pagesThroughTheRunningSeriesOnly() {
     List<String> ids = List.of("a", "b c", "d#é", "e");
     ids.forEach(id -> fixture.everyMinute(id, 0));

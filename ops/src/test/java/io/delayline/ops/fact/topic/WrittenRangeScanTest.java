@@ -56,7 +56,7 @@ class WrittenRangeScanTest {
     write("orders", 50, 40);
     cluster.deleteBefore(DELAY, 1);
 
-    cluster.configure("delay", "retention.bytes", "1000");
+    cluster.configure("delay", "retention.bytes", "10");
     assertThat(scanMinutesAgo(60, 30).mayBeDeleted()).isTrue();
     cluster.hideConfigs("delay");
     assertThat(scanMinutesAgo(60, 30).mayBeDeleted()).isTrue();

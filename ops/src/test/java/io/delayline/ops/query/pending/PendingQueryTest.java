@@ -234,6 +234,7 @@ class PendingQueryTest {
     site.kafka.configure("delay", "retention.ms", "60000");
     site.kafka.openTransactionAt(
         PendingFixture.DELAY, site.send(NOON, "delay-for=1m").source().origin().offset());
+    site.send(NOON, "delay-for=1m");
 
     for (long tableBytes : List.of(0L, HUGE_TABLE)) {
       site.tableBytes = tableBytes;

@@ -57,6 +57,7 @@ final class JournalItem extends AbstractKeyedItem {
           Map.entry(JournalEntry.QueueLost.class, "loss"),
           Map.entry(JournalEntry.CopyAdopted.class, "copy"),
           Map.entry(JournalEntry.Overflow.class, "overflow"),
+          Map.entry(JournalEntry.Overdue.class, "overdue"),
           Map.entry(JournalEntry.Regrouped.class, "regrouped"),
           Map.entry(JournalEntry.PurgesRestored.class, "purges"));
 
@@ -108,6 +109,7 @@ final class JournalItem extends AbstractKeyedItem {
       case JournalEntry.RemovalAccepted it -> item.resource = it.resource();
       case JournalEntry.CopyAdopted it -> item.oldest = it.copiedAt().toEpochMilli();
       case JournalEntry.Lag it -> item.oldest = Math.max(0, it.oldest().toEpochMilli());
+      case JournalEntry.Overdue it -> item.setOverdue(it);
       case JournalEntry.Regrouped it ->
           item.checksums = String.join(" ", new TreeSet<>(it.checksums()));
       case JournalEntry.Overflow _,
@@ -132,6 +134,12 @@ final class JournalItem extends AbstractKeyedItem {
         .partitions()
         .forEach((partition, it) -> commits.put("" + partition, it.offset() + " " + it.metadata()));
     settings = commits;
+  }
+
+  private void setOverdue(JournalEntry.Overdue overdue) {
+    Map<String, String> millis = new TreeMap<>();
+    overdue.oldestDue().forEach((target, due) -> millis.put(target, "" + due.toEpochMilli()));
+    settings = millis;
   }
 
   private String content() {
@@ -196,10 +204,20 @@ final class JournalItem extends AbstractKeyedItem {
                   .map(time -> new JournalEntry.CopyAdopted(at, Instant.ofEpochMilli(time)))
                   .orElse(null);
           case "overflow" -> new JournalEntry.Overflow(at);
+          case "overdue" -> toOverdue(at);
           case "purges" -> new JournalEntry.PurgesRestored(at);
           default -> null;
         };
     return Optional.ofNullable(entry);
+  }
+
+  private @Nullable JournalEntry toOverdue(Instant at) {
+    if (settings == null || !settings.values().stream().allMatch(it -> it.matches("-?\\d{1,18}"))) {
+      return null;
+    }
+    Map<String, Instant> times = new TreeMap<>();
+    settings.forEach((target, due) -> times.put(target, Instant.ofEpochMilli(Long.parseLong(due))));
+    return new JournalEntry.Overdue(at, times);
   }
 
   private @Nullable JournalEntry toCreation(Instant at) {

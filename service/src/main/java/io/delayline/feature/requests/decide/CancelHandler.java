@@ -145,6 +145,11 @@ public final class CancelHandler {
     reporter.publishResult(event, onEventDone);
   }
 
+  /** See {@link CancelReporter#publishForOccurrence}. */
+  public void publishForOccurrence(LifecycleEvent event, Runnable onEventDone) {
+    reporter.publishForOccurrence(event, onEventDone);
+  }
+
   /** Counts a withdrawn message whose due time is in no result. */
   public void countCancelled(Instant due) {
     reporter.onCancelled().accept(due);

@@ -22,10 +22,18 @@ public record CancelReporter(
    * @param onEventDone runs once the event is published or dropped
    */
   void publishResult(LifecycleEvent event, Runnable onEventDone) {
-    registry.counter(MeterNames.CANCEL_RESULTS, "answer", event.kind().label()).increment();
     if (event.kind() == EventType.CANCELLED || event.kind() == EventType.MOVED) {
       event.time("due").ifPresent(onCancelled);
     }
+    publishForOccurrence(event, onEventDone);
+  }
+
+  /**
+   * Like {@link #publishResult}, for a skipped or moved occurrence. The backlog counts a series
+   * once, and the series goes on.
+   */
+  void publishForOccurrence(LifecycleEvent event, Runnable onEventDone) {
+    registry.counter(MeterNames.CANCEL_RESULTS, "answer", event.kind().label()).increment();
     events.publish(event, onEventDone);
   }
 }

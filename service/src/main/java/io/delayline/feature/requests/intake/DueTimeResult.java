@@ -54,7 +54,7 @@ final class DueTimeResult {
           boolean mayChange =
               unread == Unread.MOVES || (unread == Unread.MESSAGES && !match.isFound());
           if (!mayChange || !postpone()) {
-            steps.cancels().publishResult(event(), record.deferSettlement());
+            publish(record.deferSettlement());
           }
           onResult.accept(SendOutcome.ACKNOWLEDGED);
         };
@@ -101,11 +101,19 @@ final class DueTimeResult {
 
   /** Looks again once the earlier records are settled. Returns false if too many results wait. */
   private boolean postpone() {
-    Runnable publish = () -> steps.cancels().publishResult(event(), () -> {});
+    Runnable publish = () -> publish(() -> {});
     return steps
         .indexer()
         .unanswered()
         .postpone(origin, () -> lookUp(() -> true, then(publish, _ -> postpone())));
+  }
+
+  private void publish(Runnable onEventDone) {
+    if (match == DueTimeMatch.OCCURRENCE) {
+      steps.cancels().publishForOccurrence(event(), onEventDone);
+    } else {
+      steps.cancels().publishResult(event(), onEventDone);
+    }
   }
 
   private LifecycleEvent event() {

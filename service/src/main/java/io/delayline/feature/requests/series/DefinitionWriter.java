@@ -21,8 +21,13 @@ import java.util.function.Consumer;
  * definition, so that the series can survive the loss of its occurrence. Thread-safe.
  *
  * @param executor runs the id index's calls
+ * @param onStored receives the first occurrence of each stored definition
  */
-public record DefinitionWriter(SeriesStore store, BoundedExecutor executor, InstantSource wall) {
+public record DefinitionWriter(
+    SeriesStore store,
+    BoundedExecutor executor,
+    InstantSource wall,
+    Consumer<DelayedMessage> onStored) {
   /**
    * The latest deadline for a write, counted from now. The write thus goes ahead of bulk work, as
    * the definition's index operation did once it had started.
@@ -70,6 +75,7 @@ public record DefinitionWriter(SeriesStore store, BoundedExecutor executor, Inst
               .isPresent()) {
         return SendOutcome.Dropped.DUPLICATE;
       }
+      onStored.accept(first.get());
       onFirst.accept(first.get());
       return SendOutcome.ACKNOWLEDGED;
     } catch (ServiceUnavailableException e) {

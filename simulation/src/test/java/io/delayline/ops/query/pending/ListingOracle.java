@@ -86,7 +86,8 @@ public final class ListingOracle {
         omitted.add(record);
       }
     }
-    if (page.complete()) {
+    // A real cluster fails the calls for an offline partition, which gives the listing a note.
+    if (page.complete() && !env.topics().hasOfflinePartition()) {
       Instant indexed = now.minus(TopicSearch.INTAKE_TIME);
       omissions.add(
           new Omissions(

@@ -16,6 +16,7 @@ import io.delayline.feature.journal.JournalEntry.Settings;
 import io.delayline.feature.tier.SliceSchedule;
 import io.delayline.model.Bundle;
 import io.delayline.model.SliceReference;
+import io.delayline.ops.wiring.PendingWiring;
 import io.delayline.relay.park.ParkedStore.StoredItem;
 import io.delayline.relay.park.ParkedStore.StoredRow;
 import io.delayline.runtime.MeterNames;
@@ -23,10 +24,15 @@ import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.ScenarioRun;
 import io.delayline.sim.harness.ScenarioTest;
+import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.SimTimeScale;
+import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.fault.RemoteOperation.RemoteService;
+import io.delayline.sim.harness.fault.TargetFaultSchedule.TargetFault;
+import io.delayline.sim.harness.workload.IdIndexWorkload;
+import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +40,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
 
 /** Replicas note in the journal what a recovery needs, and nothing else. */
 class JournalSimulationTest {
@@ -62,6 +70,28 @@ class JournalSimulationTest {
     assertThat(all).hasSize(first.size() + 1);
     assertThat(all.getLast().values()).containsEntry("DELAYLINE_RETRY_SLOW", "7m");
     assertThat(all.getLast().isNewTable()).isFalse();
+  }
+
+  @Test
+  void anExportNamesATargetThatHasFailedForOverAnHour() {
+    var s = new Scenario(0, ScenarioConfig.DEFAULT.replicas(1));
+    s.env().targetFaults().add(0, 3_900, "t0", TargetFault.RETRIABLE, 1);
+    new IdIndexWorkload(s.env(), SimEnvironment.DELAY_TOPIC, "t0")
+        .messageWithoutId(Placement.on(0, 10), 60);
+    Supplier<List<String>> notes =
+        () ->
+            PendingWiring.export(s.env().cluster().ports(), _ -> {})
+                .run(null, null, _ -> {})
+                .notes();
+
+    SimulationRunner.withoutLogs(() -> s.run(1_800));
+    assertThat(entries(s, JournalEntry.Overdue.class)).isEmpty();
+
+    SimulationRunner.withoutLogs(() -> s.run(3_850));
+    assertThat(notes.get()).singleElement().asString().contains("'t0'", instant(70).toString());
+
+    SimulationRunner.withoutLogs(() -> s.run(4_100));
+    assertThat(notes.get()).isEmpty();
   }
 
   @ScenarioTest

@@ -95,6 +95,19 @@ class SeriesRepeatSimulationTest {
   }
 
   @Test
+  void theBacklogCountsASeriesOnceAtItsInheritedStartEvenIfThatIsSkipped() {
+    Request series = withStart(on(0, 10), every(120, 900));
+    withoutStart(on(0, 25), every(120, 900));
+    s.env().series().cancel(series, on(0, 40), 900);
+    SimulationRunner.withoutLogs(() -> s.run(110));
+
+    assertThat(s.env().table().backlog().read(0, Long.MAX_VALUE))
+        .filteredOn(minute -> minute.records() > minute.cancelled())
+        .map(minute -> minute.start() / 60 + ": " + (minute.records() - minute.cancelled()))
+        .containsExactly(SimEnvironment.instant(900).getEpochSecond() / 60 + ": 1");
+  }
+
+  @Test
   void anEndBeforeAnInheritedStartLeavesNoOccurrence() {
     withStart(on(0, 10), every(60, 250));
     withoutStart(on(0, 25), every(60, 250).until(200));
