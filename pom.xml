@@ -920,7 +920,7 @@
               <excludes>
                 <exclude>**/*$*</exclude>
                 <exclude>**/sim/**</exclude>
-                <exclude>**/BrowserTest*, **/CiRunTest*, **/LaunchTest*, **/ProcessInputTest*, **/StartScriptTest*, **/Released*CommandsTest*, **/RelayCommandsTest*, **/ShutdownHookTest*</exclude>
+                <exclude>**/BrowserTest*, **/CiRunTest*, **/LaunchTest*, **/ProcessInputTest*, **/StartScriptTest*, **/Released*CommandsTest*, **/ReplicaRunnerTest*, **/ShutdownHookTest*</exclude>
               </excludes>
               <forkCount>2</forkCount>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>

@@ -1,6 +1,6 @@
 # The container image of the relay, from a checkout: docker build -f service/Dockerfile -t delayline .
 #
-# Without arguments, it runs a replica. Otherwise pass a subcommand such as `backlog`, or the flags of the jar. Its root file system
+# Without arguments, it runs a replica. Otherwise pass a subcommand such as `backlog`. Its root file system
 # can be read-only, without /tmp. Allow 30 s for a stop. JAVA_OPTS adds JVM options.
 #
 # Build for arm64 on an ARM machine. Under QEMU (docker buildx build --platform linux/arm64), the training replica below was not

@@ -164,7 +164,7 @@ resource "aws_ecs_task_definition" "setup" {
   container_definitions = jsonencode([merge(local.container, {
     memory = 1024
     command = concat(
-      ["--setup", "--partitions", tostring(var.partitions), "--replication", tostring(var.replication)],
+      ["setup", "--partitions", tostring(var.partitions), "--replication", tostring(var.replication)],
       var.partitions < 8 ? ["--dead-letter-partitions", tostring(var.partitions)] : [],
       ["--topic-config", "message.timestamp.type=LogAppendTime"], # delays count from when a record arrived
       local.msk_serverless ? [] : ["--topic-config", "min.insync.replicas=${var.replication >= 3 ? 2 : 1}"],

@@ -2,7 +2,7 @@ package io.delayline;
 
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.app.RelayCli;
-import io.delayline.app.RelayCommands;
+import io.delayline.app.ReplicaRunner;
 import io.delayline.cli.ProcessInput;
 import io.delayline.config.ConfigReader;
 import io.delayline.runtime.ConfigurationException;
@@ -16,7 +16,7 @@ public final class Main {
     ConfigReader reader =
         new ConfigReader(Runtime.getRuntime().maxMemory(), KafkaSettings::lockReason);
     try {
-      var cli = new RelayCli(reader, ProcessInput.environment(), new RelayCommands(), System.out);
+      var cli = new RelayCli(reader, ProcessInput.environment(), ReplicaRunner::run, System.out);
       System.exit(cli.execute(System.err, ProcessInput.arguments(args)));
     } catch (ConfigurationException e) {
       System.exit(RelayCli.printError(System.err, e));

@@ -7,6 +7,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -147,6 +148,21 @@ class ArchitectureTest {
         .check(SERVICE);
   }
 
+  /** State belongs to a stage or a feature. The exceptions are about the process itself. */
+  @Test
+  void appKeepsNoState() {
+    fields()
+        .that()
+        .areDeclaredInClassesThat(
+            inPackages("app")
+                .and(DescribedPredicate.not(inClasses("app.RelayCli", "app.ReplicaTelemetry"))))
+        .should()
+        .beFinal()
+        .andShould()
+        .notHaveRawType(resideInAnyPackage("java.util.concurrent.atomic"))
+        .check(SERVICE);
+  }
+
   @Test
   void packagesDoNotDependOnHigherLayers() {
     assertThat(
@@ -176,6 +192,9 @@ class ArchitectureTest {
             "adapter/aws/dynamodb/RawItemParser",
             "adapter/aws/dynamodb/RawTable",
             "adapter/aws/dynamodb/ScannedItem",
+            // The same for the calls with which a command tests permissions.
+            "adapter/aws/dynamodb/DynamoPermissionChecker",
+            "adapter/aws/sqs/SqsPermissionChecker",
             // Both ops and localstack use these, and neither depends on the other.
             "cli/PrometheusSamples",
             "cli/RelayHttpClient",
@@ -304,7 +323,7 @@ class ArchitectureTest {
                 inClasses(
                     "app.ShutdownHook",
                     "feature.warmup.WarmUpQueue",
-                    "app.RelayCommands",
+                    "app.ReplicaRunner",
                     "cli.RelayHttpClient",
                     "runtime.SystemHost",
                     "runtime.Sleeper",

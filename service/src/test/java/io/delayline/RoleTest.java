@@ -57,7 +57,7 @@ class RoleTest {
     assertThat(granted()).isNotEmpty().isEqualTo(called());
   }
 
-  /** {@code --check} and the log use these names to report missing permissions. */
+  /** {@code delayline check} and the log use these names to report missing permissions. */
   @Test
   void declaredPermissionsMatchTheCalls() {
     assertThat(named()).isEqualTo(called());

@@ -77,7 +77,7 @@ final class LocalEnvironmentRunner {
       options.requireTargetsOutside(installation.own().config().topics());
 
       progress.update("creating topics");
-      retrier.run("The setup", () -> world.setUp(jar, settings));
+      retrier.run("The setup", () -> world.setUp(settings));
       retrier.run("Creating the target topics", () -> createTargets(installation.cluster()));
 
       LocalReplicaGroup replicas =

@@ -48,7 +48,7 @@ record TimeoutRetrier(BooleanSupplier mayRepeat, Consumer<String> warnings) {
                 || isReportedTimeout(String.valueOf(error.getMessage())));
   }
 
-  /** The setup runs in another process, and the wait for a new topic ends without a cause. */
+  /** The setup reports these timeouts in its own words. */
   private static boolean isReportedTimeout(String message) {
     return message.contains(KafkaProblems.UNREACHABLE) || message.contains("Kafka created topic");
   }

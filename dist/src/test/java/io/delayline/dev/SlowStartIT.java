@@ -30,7 +30,6 @@ class SlowStartIT {
   /** Only detects a hang. */
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  private static final Predicate<String> SETUP = line -> line.endsWith("delayline.jar --setup");
   private static final Predicate<String> REPLICA = line -> line.endsWith("delayline.jar");
   private static final Predicate<String> DYNAMODB = line -> line.contains("server.js");
 
@@ -105,35 +104,12 @@ class SlowStartIT {
 
   @Test
   void failsWhenTheDynamoDbEmulatorEnds() throws Exception {
-    awaitChildren(SETUP, 1);
+    awaitChildren(REPLICA, 1);
 
     awaitChildren(DYNAMODB, 1).getFirst().destroyForcibly();
 
     assertThat(awaitExit()).isEqualTo(1);
     assertThat(output).content().contains("The DynamoDB emulator ended with exit code 137");
-  }
-
-  /** The broker runs in the JVM of {@code dev}. */
-  @Test
-  void repeatsTheSetupIfTheBrokerAnswersTooLate() throws Exception {
-    ProcessHandle setup = awaitChildren(SETUP, 1).getFirst();
-    signal("STOP", dev.toHandle());
-    await("the setup has given up", () -> !SETUP.test(commandOf(setup)));
-
-    signal("CONT", dev.toHandle());
-
-    awaitOutput("Up after");
-  }
-
-  @Test
-  void stopsOnSigtermWhileTheSetupHangs() throws Exception {
-    ProcessHandle setup = awaitChildren(SETUP, 1).getFirst();
-    signal("STOP", setup);
-
-    dev.destroy();
-
-    assertThat(awaitExit()).isEqualTo(143);
-    assertThat(commandOf(setup)).isEmpty();
   }
 
   /** Returns the children in the order of their start. */

@@ -15,9 +15,6 @@ public final class FakeRelayMain {
 
   public static void main(String[] arguments) throws IOException {
     System.out.println("arguments " + String.join(" ", arguments));
-    if (arguments.length > 0) {
-      System.exit(System.getenv().containsKey("FAIL_SETUP") ? 1 : 0);
-    }
     int port = Integer.parseInt(System.getenv("DELAYLINE_HTTP_PORT"));
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);

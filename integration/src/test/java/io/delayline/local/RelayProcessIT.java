@@ -3,8 +3,6 @@ package io.delayline.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.local.process.ProcessReaper;
-import io.delayline.local.process.SetupCommandRunner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -96,30 +94,6 @@ class RelayProcessIT {
       relay.kill();
       assertThatThrownBy(() -> relay.awaitReady(TIMEOUT))
           .hasMessageContaining("ended ended with exit code 137");
-    }
-  }
-
-  @Test
-  void setupFailureIncludesTheOutput() {
-    Path log = directory.resolve("setup.log");
-
-    setUp(Map.of(), log, TIMEOUT);
-
-    assertThat(log).content().contains("arguments --setup");
-    assertThatThrownBy(() -> setUp(Map.of("FAIL_SETUP", "yes"), log, TIMEOUT))
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessageMatching("--setup of the relay failed with exit code \\d: arguments --setup");
-  }
-
-  @Test
-  void setupTimesOut() {
-    assertThatThrownBy(() -> setUp(Map.of(), directory.resolve("slow.log"), Duration.ZERO))
-        .hasMessageContaining("timed out after PT0S");
-  }
-
-  private static void setUp(Map<String, String> environment, Path log, Duration timeout) {
-    try (ProcessReaper reaper = ProcessReaper.start()) {
-      SetupCommandRunner.run(jar, environment, log, timeout, reaper);
     }
   }
 

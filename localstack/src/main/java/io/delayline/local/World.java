@@ -1,14 +1,21 @@
 package io.delayline.local;
 
+import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.adapter.kafka.admin.TopicSetup;
+import io.delayline.adapter.kafka.admin.TopicSetupOptions;
+import io.delayline.app.KafkaAdapters;
+import io.delayline.config.Config;
+import io.delayline.config.ConfigReader;
+import io.delayline.config.ConfigSources;
 import io.delayline.local.emulator.DynamoDbEmulator;
 import io.delayline.local.emulator.SqsEmulator;
 import io.delayline.local.process.ProcessReaper;
-import io.delayline.local.process.SetupCommandRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * table that a relay needs. Relays run as separate processes, configured with {@link
  * #environment()}.
  *
- * <p>The relay's {@code --setup} creates the delay and dead-letter topics, so their settings are
- * defined in one place.
+ * <p>{@link #setUp} creates the delay and dead-letter topics, so their settings are defined in one
+ * place.
  */
 public final class World implements AutoCloseable {
   /** The topic that delayed records are written to. */
@@ -37,7 +44,6 @@ public final class World implements AutoCloseable {
   private static final String KAFKA_DATA = "kafka";
 
   private final Path directory;
-  private final Duration startTimeout;
   private final @Nullable KafkaBroker kafka;
   private final String bootstrap;
   private final AwsApi sqs;
@@ -53,7 +59,6 @@ public final class World implements AutoCloseable {
       AwsApi sqs,
       AwsApi dynamo) {
     this.directory = options.directory();
-    this.startTimeout = options.startTimeout();
     this.kafka = kafka;
     this.bootstrap = bootstrap;
     this.sqs = sqs;
@@ -175,19 +180,14 @@ public final class World implements AutoCloseable {
     return environment;
   }
 
-  /**
-   * Creates the delay and dead-letter topics by running the relay's {@code --setup}.
-   *
-   * @throws IllegalStateException if the command fails; includes its output
-   */
-  public void setUp(Path jar) {
-    setUp(jar, Map.of());
-  }
-
-  /** Like {@link #setUp(Path)}, with configuration overrides. */
-  public void setUp(Path jar, Map<String, String> overrides) {
-    Path log = directory.resolve("setup.log");
-    SetupCommandRunner.run(jar, environmentWith(overrides), log, startTimeout, reaper);
+  /** Creates the relay's missing topics as {@code delayline setup} does, with these overrides. */
+  public void setUp(Map<String, String> overrides) {
+    Config config =
+        new ConfigReader(Runtime.getRuntime().maxMemory(), KafkaSettings::lockReason)
+            .read(ConfigSources.load(Optional.empty(), environmentWith(overrides)).settings());
+    try (var setup = TopicSetup.open(KafkaAdapters.settings(config), Duration.ofSeconds(30))) {
+      setup.run(KafkaAdapters.ownTopics(config), TopicSetupOptions.defaults());
+    }
   }
 
   /**

@@ -27,7 +27,7 @@ class OperatorPolicyTest {
 
   /** These create resources, or run the relay's code (see RoleTest). */
   private static final Pattern RELAY_COMMANDS =
-      Pattern.compile(".*/(setup/.*|(Check|Run|Setup|Shards)Command.*)");
+      Pattern.compile(".*/(setup/.*|check/.*|(Check|Run|Setup|Shards)Command.*)");
 
   private static final String RECOVERY = "io/delayline/ops/recovery/";
 

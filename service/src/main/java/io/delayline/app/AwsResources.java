@@ -19,7 +19,7 @@ import java.util.Optional;
  * <p>Opening a resource throws {@link io.delayline.runtime.ConfigurationException} if retrying
  * cannot help, and {@link io.delayline.model.ServiceUnavailableException} otherwise.
  */
-record AwsResources(
+public record AwsResources(
     SqsClients sqs,
     DynamoClients dynamo,
     Optional<S3ObjectStore> s3,
@@ -33,7 +33,7 @@ record AwsResources(
   private static final int MAX_CONNECTIONS = 448;
 
   /** Builds the clients without calling SQS or DynamoDB. */
-  static AwsResources create(ClockSkewMonitor clock, Config config, MeterRegistry registry) {
+  public static AwsResources create(ClockSkewMonitor clock, Config config, MeterRegistry registry) {
     int queues = config.burst().queue().isPresent() ? 2 : 1;
     return new AwsResources(
         SqsClients.create(
@@ -44,25 +44,25 @@ record AwsResources(
         registry);
   }
 
-  SqsDelayQueue delayQueue() {
+  public SqsDelayQueue delayQueue() {
     return SqsDelayQueue.open(sqs, config.shortDelay().delayQueue(), registry);
   }
 
   /** Call it only if a burst queue is configured. */
-  SqsDelayQueue burstQueue() {
+  public SqsDelayQueue burstQueue() {
     return SqsDelayQueue.open(sqs, config.burst().queue().orElseThrow(), registry);
   }
 
-  SqsTickQueue tickQueue() {
+  public SqsTickQueue tickQueue() {
     return SqsTickQueue.open(sqs, config.parking().tickQueue(), registry);
   }
 
   /** The bucket is not probed, because a replica must start during an S3 outage. */
-  ObjectStore objects() {
+  public ObjectStore objects() {
     return s3.isPresent() ? s3.get() : ObjectStore.NONE;
   }
 
-  DynamoStores table() {
+  public DynamoStores table() {
     return DynamoStores.open(dynamo, config.parking().table(), registry);
   }
 

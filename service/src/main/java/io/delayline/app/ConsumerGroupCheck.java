@@ -26,7 +26,7 @@ public final class ConsumerGroupCheck {
                     KafkaAdapters.settings(config),
                     group,
                     topics.delayTopics(),
-                    ServiceAdapters.ADMIN_TIMEOUT))
+                    KafkaAdapters.ADMIN_TIMEOUT))
             .findFirst();
     kept.ifPresent(group -> warnings.accept(keptGroupWarning(group, topics)));
     return kept.orElse(topics.groupId());

@@ -31,7 +31,7 @@ public final class InstallationFactory {
 
   private InstallationFactory() {}
 
-  static Installation create(
+  public static Installation create(
       Config config, String groupId, AwsResources aws, DynamoStores table, ClusterAdmin admin) {
     Map<String, Optional<InstallationTable>> opened = new ConcurrentHashMap<>();
     return new Installation(
@@ -65,7 +65,7 @@ public final class InstallationFactory {
     String group = ConsumerGroupCheck.resolveGroupId(config, log::warn);
     var clients = new KafkaClientFactory(KafkaAdapters.settings(config));
     try (var aws = AwsResources.create(config.newSkewMonitor(), config, new SimpleMeterRegistry());
-        ClusterAdmin admin = clients.admin(ServiceAdapters.ADMIN_TIMEOUT)) {
+        ClusterAdmin admin = clients.admin(KafkaAdapters.ADMIN_TIMEOUT)) {
       return question.answer(create(config, group, aws, aws.table(), admin));
     }
   }
@@ -97,11 +97,11 @@ public final class InstallationFactory {
         values -> RecordedSettings.parse(values).installation());
   }
 
-  static SettingsResolver settingsResolver(DynamoStores table) {
+  public static SettingsResolver settingsResolver(DynamoStores table) {
     return new SettingsResolver(table.journal(), table.checkpoints(), table.markerStore());
   }
 
-  static TopicCheck topicCheck(Config config, Installation own, InstantSource wall) {
+  public static TopicCheck topicCheck(Config config, Installation own, InstantSource wall) {
     return new TopicCheck(
         own,
         values -> RecordedSettings.parse(values).deadLetterTopics(),
@@ -109,7 +109,8 @@ public final class InstallationFactory {
         wall);
   }
 
-  static RemovedTopicCheck removedTopicCheck(Installation own, ObjectStore objects, Host host) {
+  public static RemovedTopicCheck removedTopicCheck(
+      Installation own, ObjectStore objects, Host host) {
     return new RemovedTopicCheck(
         own,
         new ResilientObjectStore(objects, _ -> ResourceCaller.unmonitored(host)),

@@ -32,6 +32,9 @@ public record KafkaAdapters(
     Optional<RecordSender> events,
     KafkaTopicMetadata topics,
     ClusterPin cluster) {
+  /** The timeout of each Kafka admin request at startup. */
+  public static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
+
   /** Dead letters are rare, so their producer gets the delivery buffer size divided by this. */
   private static final int DEAD_LETTER_SHARE = 4;
 
@@ -119,7 +122,7 @@ public record KafkaAdapters(
   }
 
   /** Where the producers' timestamps were chosen, only cancels and retries suffer from them. */
-  static List<String> createTimeWarnings(Config config, TopicValidator topics) {
+  public static List<String> createTimeWarnings(Config config, TopicValidator topics) {
     return config.cancellation().mode() == Config.CancelMode.OFF
             && config.rules().retries().isEmpty()
         ? List.of()
@@ -133,7 +136,7 @@ public record KafkaAdapters(
    *
    * @throws io.delayline.runtime.ConfigurationException if a client rejects its settings
    */
-  static void validateSettings(Config config) {
+  public static void validateSettings(Config config) {
     ClientSettingsValidator.validate(
         settings(config), config.topics().groupId(), config.kafka().deliveryTimeout());
   }

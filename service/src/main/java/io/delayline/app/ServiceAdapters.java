@@ -48,9 +48,6 @@ record ServiceAdapters(
     ClockSkewMonitor clock) {
   private static final Logger log = LoggerFactory.getLogger(ServiceAdapters.class);
 
-  /** The timeout of each Kafka admin request at startup. */
-  static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
-
   /**
    * Opens all clients and waits until the queues, the table and the topics are reachable, and are
    * known not to be another installation's. Returns empty if a stop is requested first.
@@ -83,7 +80,7 @@ record ServiceAdapters(
     Optional<SqsTickQueue> ticks = connector.connect("SQS", aws::tickQueue);
     Optional<DynamoStores> table = connector.connect("DynamoDB", aws::table);
     // No connection is made after a stop request, so if the last one succeeds, all have.
-    ClusterAdmin admin = kafka.topics().admin().withTimeout(ADMIN_TIMEOUT);
+    ClusterAdmin admin = kafka.topics().admin().withTimeout(KafkaAdapters.ADMIN_TIMEOUT);
     Optional<Installation> own =
         table.map(stores -> InstallationFactory.create(config, group.get(), aws, stores, admin));
     Supplier<SettingsResolver> resolver =

@@ -89,7 +89,9 @@ public final class Tuning {
   /** With the regular loop, they delete 5,000 rows per second at 20 ms per call. */
   public static final int STANDBY_ROW_DELETERS = 3;
 
-  /** Low enough to cost almost nothing when idle. Operators raise it with {@code --shards}. */
+  /**
+   * Low enough to cost almost nothing when idle. Operators raise it with {@code delayline shards}.
+   */
   public static final int INITIAL_SHARDS = 4;
 
   /** The limits of one promoted page: enough for a few full calls to the queue. */

@@ -10,27 +10,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CommandAdviceTest {
-  @Test
-  void namesTheJarsFlagsWhereItHasThem() {
-    assertThat(
-            CommandAdvice.forJar(
-                "'delayline shards 8', 'delayline run --help', 'delayline inspect --control'"))
-        .isEqualTo(
-            "'java -jar delayline.jar --shards 8', 'java -jar delayline.jar --help', 'delayline"
-                + " inspect --control'");
-  }
-
-  @Test
-  void keepsACommandWhoseOptionTheJarLacks() {
-    String advice = "'delayline setup --accept-change' or 'delayline setup --aws'";
-
-    assertThat(CommandAdvice.forJar(advice)).isEqualTo(advice);
-  }
-
   /** Only the classes that parse a command line know which options their reader has. */
   @Test
   void sharedMessagesNameNoBareOptionOrScript() throws IOException {
-    var parsers = Pattern.compile("RelayCli|TopicSetupArguments|CommandRunner|CommandAdvice");
+    var parsers = Pattern.compile("RelayCli");
     var literal = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
     try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
       var sources = files.filter(Files::isRegularFile).toList();

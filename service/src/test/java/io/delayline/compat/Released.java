@@ -69,14 +69,19 @@ public final class Released {
     assertThat(actual).as("released/%s", fixture).containsExactlyElementsOf(lines(fixture));
   }
 
-  /** Asserts that every entry of every release is still offered. Additions are allowed. */
-  public static void assertStillOffered(String fixture, Collection<String> actual) {
+  /**
+   * Asserts that every entry of every release is still offered. Additions are allowed.
+   *
+   * @param withdrawn the entries that must be gone. Each has an upgrade step in the changelog.
+   */
+  public static void assertStillOffered(
+      String fixture, Collection<String> actual, String... withdrawn) {
     Set<String> added = new TreeSet<>(actual);
     linesOf(RELEASES.subList(0, RELEASES.size() - 1), fixture).forEach(added::remove);
     recordIfRequested(RELEASES.getLast() + fixture, added);
     assertThat(linesOfAllReleases(fixture).stream().filter(line -> !actual.contains(line)))
         .as("released entries of %s that were removed or changed", fixture)
-        .isEmpty();
+        .containsExactlyInAnyOrder(withdrawn);
   }
 
   /** Whether this run writes the fixture. Fixtures of older releases are never written. */

@@ -13,7 +13,6 @@ import io.delayline.local.drill.Ledger;
 import io.delayline.local.drill.Sender;
 import io.delayline.local.drill.TargetTopicReader;
 import io.delayline.local.process.RelayJar;
-import io.delayline.local.process.RelayProcessBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +59,7 @@ public final class DeploymentSmokeCheck {
 
   /**
    * Takes the relay's configuration from the environment, overriding the Kafka address and the
-   * timing settings. Exits with 0 if {@code --check} passes and every record is delivered
+   * timing settings. Exits with 0 if {@code delayline check} passes and every record is delivered
    * correctly.
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -86,17 +85,18 @@ public final class DeploymentSmokeCheck {
 
   boolean passes() throws IOException, InterruptedException {
     new Topics(bootstrap).create(List.of(TARGET), 1, Topics.LOG_APPEND_TIME);
-    return commandSucceeds("--setup", "--partitions", "8")
-        && commandSucceeds("--check")
-        && delivers();
+    return commandSucceeds("setup", "--partitions", "8") && commandSucceeds("check") && delivers();
   }
 
   private boolean commandSucceeds(String... arguments) throws IOException, InterruptedException {
-    return RelayProcessBuilder.of(RelayJar.find(), environment, arguments)
-            .inheritIO()
-            .start()
-            .waitFor()
-        == 0;
+    var command = new ProcessBuilder(Directories.local().resolveSibling("launch").toString());
+    command.command().addAll(List.of(arguments));
+    command
+        .environment()
+        .keySet()
+        .removeIf(key -> key.startsWith("DELAYLINE_") || isAwsVariable(key));
+    command.environment().putAll(environment);
+    return command.inheritIO().start().waitFor() == 0;
   }
 
   private boolean delivers() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.local.Ports;
 import io.delayline.local.emulator.SqsEmulator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
@@ -35,17 +36,6 @@ class ConfigurationIT {
     assertThat(errorLine(environment)).contains(key, value).doesNotContain("Exception");
   }
 
-  @ParameterizedTest(name = "{0}={1}")
-  @CsvSource({"DELAYLINE_LEAD, 20m", "DELAYLINE_PRODUCER_COMPRESSION_TYPE, zip"})
-  void checkAndSetupValidateLikeANormalRun(String key, String value) {
-    Map<String, String> environment = validEnvironment();
-    environment.put(key, value);
-
-    String error = errorLine(environment);
-    assertThat(errorLine(environment, "--check")).isEqualTo(error);
-    assertThat(errorLine(environment, "--setup")).isEqualTo(error);
-  }
-
   @Test
   void reportsAMissingSetting() {
     Map<String, String> environment = validEnvironment();
@@ -63,8 +53,8 @@ class ConfigurationIT {
   }
 
   /** Asserts exit code 1 and returns the single line of standard error. */
-  private static String errorLine(Map<String, String> environment, String... arguments) {
-    RelayCommandResult run = RelayCommandResult.run(environment, arguments);
+  private static String errorLine(Map<String, String> environment) {
+    RelayCommandResult run = RelayCommandResult.run(environment);
     assertThat(run.exit()).as(run.toString()).isEqualTo(1);
     assertThat(run.err().strip().lines()).as("standard error").hasSize(1);
     return run.err().strip();
@@ -79,6 +69,7 @@ class ConfigurationIT {
     environment.put("DELAYLINE_HTTP_PORT", String.valueOf(Ports.free()));
     environment.put("AWS_REGION", SqsEmulator.REGION);
     environment.put("AWS_ENDPOINT_URL_SQS", "http://" + Ports.HOST + ":" + Ports.free());
+    environment.put("AWS_ENDPOINT_URL_DYNAMODB", "http://" + Ports.HOST + ":" + Ports.free());
     environment.put("AWS_ACCESS_KEY_ID", "local");
     environment.put("AWS_SECRET_ACCESS_KEY", "local");
     return environment;

@@ -1,5 +1,7 @@
 package io.delayline.local.e2e;
 
+import org.awaitility.Awaitility;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.KafkaSettings;
@@ -48,10 +50,10 @@ class ConsumerGroupIT {
       }
       assertThat(relay.log()).contains("DELAYLINE_GROUP_ID keeps its quotes");
 
-      Map<String, String> renamed = site.environment();
-      renamed.put("DELAYLINE_GROUP_ID", "\"renamed\"");
-      assertThat(RelayCommandResult.run(renamed, "--check").out())
-          .contains("PROBLEM  The table 'quoted-table' belongs to the consumer group 'quoted'");
+      RelayProcess renamed = site.start(Map.of("DELAYLINE_GROUP_ID", "\"renamed\""));
+      Awaitility.await().atMost(Site.START_LIMIT).until(() -> !renamed.isAlive());
+      assertThat(renamed.log())
+          .contains("The table 'quoted-table' belongs to the consumer group 'quoted'");
     }
   }
 

@@ -60,11 +60,11 @@ class CorruptCheckpointIT {
             (records, within) -> sender.sendSpread(target, records, BYTES, 0, within, random);
 
         repairValuesOfTheWrongType(site, relay, traffic);
-        assertRecovers(site, relay);
+        assertRecovers(relay);
         repairImplausibleValues(site, relay, traffic);
-        assertRecovers(site, relay);
+        assertRecovers(relay);
         repairAllItems(site, relay, traffic);
-        assertRecovers(site, relay);
+        assertRecovers(relay);
 
         verifier.readUntilComplete(Timing.TIMEOUT);
       }
@@ -93,12 +93,10 @@ class CorruptCheckpointIT {
     long lowest = Collections.min(site.rows().cursors());
     site.rows().control("cursor#1", "second", second(0));
     await("the cursor is reported", () -> problems(relay).contains("cursor of shard 1"));
-    assertCheckReports(site, "cursor of shard 1", "Set the 'second' of each invalid cursor");
     site.rows().cursor(1, lowest);
     site.rows().control("frontier", "second", second(Instant.now().getEpochSecond() + YEAR));
     await("the frontier is reported", () -> problems(relay).contains("frontier"));
     assertThat(relay.isReady()).as("ready").isTrue();
-    assertCheckReports(site, "frontier", "Delete the invalid frontier");
     traffic.send(100, 15_000);
     site.rows().control("frontier", "second", second(Instant.now().getEpochSecond() + 8));
   }
@@ -115,15 +113,11 @@ class CorruptCheckpointIT {
           site.rows().control("frontier", "second", second(-5));
           return problems(relay).contains("5 checkpoint items are invalid: " + all);
         });
-    assertCheckReports(
-        site, all, "Set the 'second' of each invalid cursor", "Delete the invalid frontier");
-    assertShardIncreaseRejected(site, all);
     assertThat(relay.isReady()).as("ready").isTrue();
     traffic.send(100, 15_000);
     site.rows().remove("frontier");
     String cursors = "4 checkpoint items are invalid: cursor#0, cursor#1, cursor#2 and cursor#3.";
     await("the cursors are reported", () -> problems(relay).contains(cursors));
-    assertShardIncreaseRejected(site, cursors);
     long lowest = lowestCursor(relay);
     for (int shard = 0; shard < SHARDS; shard++) {
       site.rows().cursor(shard, lowest);
@@ -131,9 +125,8 @@ class CorruptCheckpointIT {
     await("the frontier is recreated", () -> site.rows().frontier() > 0);
   }
 
-  private static void assertRecovers(Site site, RelayProcess relay) {
+  private static void assertRecovers(RelayProcess relay) {
     await("no problem is reported", () -> problems(relay).isEmpty());
-    assertThat(check(site).exit()).isZero();
   }
 
   /** The last valid lowest cursor, which the relay keeps reporting. */
@@ -141,35 +134,9 @@ class CorruptCheckpointIT {
     return (long) Counters.of(List.of(relay)).sum("delayline_cursor_lowest");
   }
 
-  private static void assertShardIncreaseRejected(Site site, String why) {
-    RelayCommandResult raise = relay(site, "--shards", "8");
-    assertThat(raise.exit()).as(raise.toString()).isEqualTo(1);
-    assertThat(raise.err()).contains(why).doesNotContain("no replica");
-  }
-
   /** Sends additional records while the checkpoint is corrupt. */
   private interface ExtraTraffic {
     void send(int records, int withinMillis);
-  }
-
-  /** Asserts that {@code --check} prints exactly one problem, containing all these parts. */
-  private static void assertCheckReports(Site site, String... parts) {
-    RelayCommandResult check = check(site);
-    assertThat(check.exit()).as(check.toString()).isEqualTo(1);
-    assertThat(check.out().lines().filter(line -> line.startsWith("PROBLEM")))
-        .singleElement()
-        .asString()
-        .contains(parts);
-  }
-
-  private static RelayCommandResult check(Site site) {
-    return relay(site, "--check");
-  }
-
-  private static RelayCommandResult relay(Site site, String... arguments) {
-    Map<String, String> environment = new HashMap<>(site.environment());
-    environment.putAll(ScaledTimes.EIGHT_SECONDS);
-    return RelayCommandResult.run(environment, arguments);
   }
 
   private static AttributeValue second(long second) {

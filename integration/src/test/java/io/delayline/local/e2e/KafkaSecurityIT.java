@@ -87,12 +87,10 @@ class KafkaSecurityIT {
   }
 
   @Test
-  void wrongCredentialsEndAReplicaAndFailTheCheck() {
+  void wrongCredentialsEndAReplica() {
     Map<String, String> environment = site.environment();
     environment.putAll(cluster.environment("wrong"));
     RelayProcess rejected = site.start(environment);
-    var checking =
-        CompletableFuture.supplyAsync(() -> RelayCommandResult.run(environment, "--check"));
 
     Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !rejected.isAlive());
     assertThat(rejected.stop()).isEqualTo(1);
@@ -101,9 +99,6 @@ class KafkaSecurityIT {
         .singleElement()
         .asString()
         .contains("DELAYLINE_KAFKA_SASL_");
-    RelayCommandResult check = checking.join();
-    assertThat(check.exit()).as(check.toString()).isEqualTo(1);
-    assertThat(check.out()).containsOnlyOnce("Kafka authentication failed");
   }
 
   @Test

@@ -69,7 +69,16 @@ class ReleasedRelayIT {
       entries.add("main class " + jar.getManifest().getMainAttributes().getValue("Main-Class"));
     }
 
-    Released.assertStillOffered("interface/jar.txt", entries);
+    Released.assertStillOffered(
+        "interface/jar.txt",
+        entries,
+        "--check",
+        "--setup",
+        "--shards=",
+        "--partitions=",
+        "--dead-letter-partitions=",
+        "--replication=",
+        "--topic-config=");
   }
 
   @Test

@@ -68,7 +68,6 @@ class S3TierIT {
       }
       System.out.println("S3 tier: " + ledger.verdict());
       ledger.verdict().assertPromisesKept();
-      assertCheckCoversTheBucket(site.environment(), settings);
     }
   }
 
@@ -84,16 +83,5 @@ class S3TierIT {
           send.run();
           return Counters.of(site.running()).count(MeterNames.TIER_RECORDS, "kind", kind) > 0;
         });
-  }
-
-  private static void assertCheckCoversTheBucket(
-      Map<String, String> environment, Map<String, String> settings) {
-    environment.putAll(settings);
-    assertThat(RelayCommandResult.run(environment, "--check").out())
-        .contains("bucket tier", "Add a lifecycle rule");
-    environment.put("DELAYLINE_S3_BUCKET", "misspelled");
-    RelayCommandResult wrong = RelayCommandResult.run(environment, "--check");
-    assertThat(wrong.out()).contains("There is no bucket 'misspelled'");
-    assertThat(wrong.exit()).isOne();
   }
 }

@@ -1,5 +1,12 @@
 package io.delayline.local.e2e;
 
+import io.delayline.local.Tables;
+import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.relay.checkpoint.ShardExpander;
+import io.delayline.runtime.Host;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.Timing;
@@ -46,7 +53,6 @@ class ShardIncreaseIT {
   @Test
   void rowsOfOldAndNewShardsAreAllPromoted(World world) {
     try (Site site = Site.in(world, "shards")) {
-      assertRejected(site, 4, "no replica has run");
       site.startTwo(ScaledTimes.EIGHT_SECONDS);
       String target = site.target("a", 2);
       try (Sender sender = new Sender(site.kafka(), site.delayTopic(), ledger);
@@ -56,16 +62,14 @@ class ShardIncreaseIT {
         site.awaitParked(none, BATCH);
         assertThat(shards(site)).as("shards of rows").hasSizeBetween(2, 4);
 
-        assertRaised(site, 16);
+        raiseTo16(world, site);
         Instant known = Instant.now().plusSeconds(3); // replicas read the checkpoint every tick
-        assertRaised(site, 16); // idempotent
-        assertRejected(site, 8, "16");
         Sleep.until(known);
         sender.sendSpread(target, BATCH, 200, 34_000, 38_000, random);
         site.awaitParked(none, 2 * BATCH);
         assertThat(shards(site)).as("shards of rows").contains(15).hasSizeGreaterThan(10);
 
-        deleteTheFrontierAndLowerItsShardCount(site);
+        deleteTheFrontierAndLowerItsShardCount(world, site);
 
         verifier.readUntilComplete(Duration.ofSeconds(60));
         verifier.readFor(Duration.ofSeconds(2));
@@ -81,14 +85,14 @@ class ShardIncreaseIT {
   }
 
   /** The replicas repair the first mistake, and tell the operator how to repair the second. */
-  private static void deleteTheFrontierAndLowerItsShardCount(Site site) {
+  private static void deleteTheFrontierAndLowerItsShardCount(World world, Site site) {
     site.rows().remove("frontier");
     await("the frontier is recreated", () -> site.rows().frontier() > 0);
     assertThat(site.rows().shards()).isEqualTo(16);
 
     site.rows().control("frontier", "shards", AttributeValue.fromN("4"));
     await("all replicas report the problem", () -> allReport(site, "delayline shards 16"));
-    assertRaised(site, 16);
+    raiseTo16(world, site);
     await("the problem is cleared", () -> allReport(site, "[]"));
   }
 
@@ -108,21 +112,11 @@ class ShardIncreaseIT {
         .collect(Collectors.toSet());
   }
 
-  private static void assertRaised(Site site, int shards) {
-    RelayCommandResult raise = raise(site, shards);
-    assertThat(raise.exit()).as(raise.toString()).isZero();
-    assertThat(raise.out().strip()).contains(String.valueOf(shards)).hasLineCount(1);
-  }
-
-  private static void assertRejected(Site site, int shards, String why) {
-    RelayCommandResult raise = raise(site, shards);
-    assertThat(raise.exit()).as(raise.toString()).isEqualTo(1);
-    assertThat(raise.err().strip()).contains(site.table(), why).endsWith(".").hasLineCount(1);
-  }
-
-  private static RelayCommandResult raise(Site site, int shards) {
-    Map<String, String> environment = new HashMap<>(site.environment());
-    environment.putAll(ScaledTimes.EIGHT_SECONDS);
-    return RelayCommandResult.run(environment, "--shards", String.valueOf(shards));
+  private static void raiseTo16(World world, Site site) {
+    try (DynamoDbClient dynamo = Tables.client(world.dynamo())) {
+      var stores = DynamoStores.of(dynamo, site.table(), Host.real(), new SimpleMeterRegistry());
+      assertThat(new ShardExpander(stores.withRetries().checkpoints()).raise(16))
+          .isEqualTo(new ShardExpander.ExpansionResult.Expanded(4, 16));
+    }
   }
 }

@@ -20,56 +20,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Which faults of the relay's topics refuse a start, and which are only reported. */
+/** Which missing topics refuse a start, and which are only reported. */
 @Tag("slow")
 @ExtendWith(SharedWorldExtension.class)
 @ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ)
 class TopicsAtStartIT {
-  @Test
-  void theFirstStartRefusesAnUnsafeDelayTopicUntilTheAdviceIsFollowed(World world)
-      throws Exception {
-    try (var test = new DelayTopicFixture(Site.in(world, "own-tool"))) {
-      String topic = createWithOwnTool(world, "own-tool-new", Map.of("cleanup.policy", "compact"));
-      Map<String, String> settings = settings(test, "DELAYLINE_TOPIC", topic);
-
-      for (RelayProcess replica : List.of(test.site.start(settings), test.site.start(settings))) {
-        assertThat(refusal(replica)).contains(topic + " inherits CreateTime", "is compacted");
-      }
-      String advice = check(settings, 1);
-      assertThat(advice)
-          .containsPattern("PROBLEM .* inherits CreateTime")
-          .containsPattern("PROBLEM .* is compacted");
-
-      // The refused replicas have claimed nothing, so another group may have the table.
-      settings.put("DELAYLINE_GROUP_ID", "own-tool-other");
-      KafkaConfigsAdvice.follow(advice);
-      eventually(() -> check(settings, 0));
-      test.start(settings);
-    }
-  }
-
-  @Test
-  void aUsedInstallationStartsAndReportsOnlyAnAddedDelayTopic(World world) throws Exception {
-    try (var test = new DelayTopicFixture(Site.in(world, "adding"))) {
-      String old = createWithOwnTool(world, "adding-old", Map.of());
-      Map<String, String> settings = settings(test, "DELAYLINE_TOPIC", old);
-      assertThat(check(settings, 1)).contains("DELAYLINE_SHARED_RESOURCES=warn");
-      Map<String, String> first = new HashMap<>(settings);
-      first.put("DELAYLINE_SHARED_RESOURCES", "warn");
-      test.start(first).stop();
-      assertThat(check(settings, 0)).containsPattern("warning .* inherits CreateTime");
-
-      String added = createWithOwnTool(world, "adding-new", Map.of());
-      settings.put("DELAYLINE_TOPIC", old + "," + added);
-      RelayProcess replica = test.start(settings);
-
-      assertThat(problems(replica)).contains(added + " inherits CreateTime").doesNotContain(old);
-      assertThat(check(settings, 1)).containsPattern("PROBLEM .*" + added);
-      KafkaConfigsAdvice.follow(problems(replica));
-      eventually(() -> assertThat(problems(replica)).doesNotContain(added));
-    }
-  }
-
   @Test
   void startsWithoutDeletedDeadLetterAndEventsTopicsButNotWithAMistypedName(World world)
       throws Exception {
@@ -77,7 +32,7 @@ class TopicsAtStartIT {
       Map<String, String> settings = settings(test, "DELAYLINE_TOPIC", "tidied-a,tidied-b");
       settings.put("DELAYLINE_EVENTS_TOPIC", "tidied-events");
       settings.put("DELAYLINE_RETRY_ONCE", "1s; dead-letter=tidied-retries");
-      setup(settings);
+      world.setUp(settings);
       test.start(settings).stop();
       var deleted = List.of("tidied-b.dlt", "tidied-retries", "tidied-events");
       test.admin.deleteTopics(deleted).all().get();
@@ -93,8 +48,7 @@ class TopicsAtStartIT {
       sendDue(test, "tidied-a");
       test.delivered.await(1);
       assertThat(problems(replica)).contains(deleted).contains("'delayline setup'");
-      assertThat(check(settings, 1)).contains(deleted);
-      setup(settings);
+      world.setUp(settings);
       try (var letters = new TestConsumer(test.site.kafka(), List.of("tidied-b.dlt"))) {
         letters.await("the dead letter", letter -> "no headers".equals(letter.value()));
       }
@@ -106,7 +60,7 @@ class TopicsAtStartIT {
   void servesTheOtherTeamsWhileADelayTopicIsDeleted(World world) throws Exception {
     try (var test = new DelayTopicFixture(Site.in(world, "left"))) {
       Map<String, String> settings = settings(test, "DELAYLINE_TOPIC", test.topic + ",left-b");
-      setup(settings);
+      world.setUp(settings);
       RelayProcess first = test.start(settings);
       test.send(0, "before");
       test.awaitCommitted(0, 1);
@@ -118,7 +72,7 @@ class TopicsAtStartIT {
       test.send(0, "meanwhile");
       test.awaitDelivered("meanwhile");
       assertThat(problems(replica)).contains("left-b does not exist", "'delayline setup'");
-      setup(settings);
+      world.setUp(settings);
       sendDue(test, "left-b");
       test.delivered.await(3);
       replica.awaitReady(Site.START_LIMIT);
@@ -160,31 +114,11 @@ class TopicsAtStartIT {
     }
   }
 
-  /** Creates a delay topic and its dead-letter topic, but for their sizes with the defaults. */
-  private static String createWithOwnTool(World world, String topic, Map<String, String> configs) {
-    world.topics().create(List.of(topic), 1, configs);
-    world.topics().create(List.of(topic + ".dlt"), 1, Map.of("max.message.bytes", "8000000"));
-    return topic;
-  }
-
   private static Map<String, String> settings(DelayTopicFixture test, String name, String value) {
     Map<String, String> settings = test.site.environment();
     settings.putAll(ScaledTimes.EIGHT_SECONDS);
     settings.put(name, value);
     return settings;
-  }
-
-  private static void setup(Map<String, String> settings) {
-    RelayCommandResult setup =
-        InProcessRelayCli.execute(
-            settings, "--setup", "--partitions=1", "--dead-letter-partitions=1");
-    assertThat(setup.exit()).as(setup.toString()).isZero();
-  }
-
-  private static String check(Map<String, String> settings, int exitCode) {
-    RelayCommandResult check = InProcessRelayCli.execute(settings, "--check");
-    assertThat(check.exit()).as(check.toString()).isEqualTo(exitCode);
-    return check.out();
   }
 
   private static String refusal(RelayProcess replica) {

@@ -1,9 +1,9 @@
 package io.delayline.ops.cli;
 
-import io.delayline.app.CheckFinding;
-import io.delayline.app.DisabledFeature;
-import io.delayline.app.RelayCommands;
 import io.delayline.config.Config;
+import io.delayline.ops.action.check.CheckFinding;
+import io.delayline.ops.action.check.DisabledFeature;
+import io.delayline.ops.action.check.InstallationCheck;
 import io.delayline.ops.base.EmulatorWarnings;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class CheckCommand implements Callable<Integer> {
       Config config = connection.readRelayConfig();
       boolean emulators = connection.usesEmulators();
       List<CheckFinding> findings = new ArrayList<>();
-      List<DisabledFeature> off = RelayCommands.checkFindings(config, findings::add);
+      List<DisabledFeature> off = InstallationCheck.run(config, findings::add);
       findings.removeIf(finding -> emulators && isAboutEmulators(finding));
       long problems =
           findings.stream().filter(finding -> finding.kind() == CheckFinding.Kind.PROBLEM).count();

@@ -1,6 +1,6 @@
 package io.delayline.ops.cli;
 
-import io.delayline.app.RelayCommands;
+import io.delayline.app.ReplicaRunner;
 import io.delayline.config.ConfigHelp;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -23,7 +23,7 @@ final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return new RelayCommands().run(connection.withoutLocalDefault().readRelayConfig());
+    return ReplicaRunner.run(connection.withoutLocalDefault().readRelayConfig());
   }
 
   /** Appends the list of settings to the help. */

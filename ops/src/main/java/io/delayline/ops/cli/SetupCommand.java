@@ -2,14 +2,13 @@ package io.delayline.ops.cli;
 
 import io.delayline.adapter.kafka.admin.TopicSetupOptions;
 import io.delayline.app.InstallationFactory;
-import io.delayline.app.RelayCommands;
-import io.delayline.app.TopicSetupArguments;
 import io.delayline.config.Config;
 import io.delayline.feature.installation.ChangeAcceptance;
 import io.delayline.feature.installation.Pause;
 import io.delayline.model.PrintableText;
 import io.delayline.ops.action.setup.AwsSetup;
 import io.delayline.ops.action.setup.BucketReferences;
+import io.delayline.ops.action.setup.OwnTopicSetup;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.wiring.InstallationPorts;
 import java.time.InstantSource;
@@ -67,9 +66,8 @@ final class SetupCommand implements Callable<Integer> {
         AwsSetup.run(config, SetupCommand::print);
       }
     }
-    int exitCode;
     try (var _ = ProgressReporter.start("Creating topics")) {
-      exitCode = new RelayCommands().setup(config, options, System.out);
+      OwnTopicSetup.run(config, options, System.out);
     }
     if (acceptsChange) {
       try (var _ = ProgressReporter.start("Checking the change");
@@ -87,7 +85,7 @@ final class SetupCommand implements Callable<Integer> {
                     .run());
       }
     }
-    return exitCode;
+    return 0;
   }
 
   private static void print(String line) {

@@ -1,6 +1,6 @@
 package io.delayline.ops.cli;
 
-import io.delayline.app.RelayCommands;
+import io.delayline.ops.action.setup.ShardIncrease;
 import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.relay.checkpoint.ShardExpander;
 import java.util.concurrent.Callable;
@@ -34,7 +34,8 @@ final class ShardsCommand implements Callable<Integer> {
           "N is " + shards + "; must be 1 to " + ShardExpander.MAX_SHARDS);
     }
     try (var _ = ProgressReporter.start("Adding shards")) {
-      return new RelayCommands().shards(connection.readRelayConfig(), shards, System.out);
+      System.out.println(ShardIncrease.run(connection.readRelayConfig(), shards));
+      return 0;
     }
   }
 }

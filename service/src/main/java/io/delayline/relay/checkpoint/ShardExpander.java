@@ -4,7 +4,7 @@ import io.delayline.model.ServiceUnavailableException;
 import java.util.Optional;
 
 /**
- * Increases the shard count for the {@code --shards} command.
+ * Increases the shard count for {@code delayline shards}.
  *
  * <p>The new cursors are created at the frontier before the count is raised. They cannot skip a
  * row: writers use a new shard only after the count has risen, and the late-write check keeps their

@@ -10,7 +10,6 @@ import io.delayline.local.World;
 import io.delayline.local.WorldOptions;
 import io.delayline.local.drill.AwsProxy;
 import io.delayline.local.drill.Counters;
-import io.delayline.local.process.RelayJar;
 import io.delayline.local.process.RelayProcessBuilder;
 import io.delayline.testkit.ScaledTimes;
 import java.io.UncheckedIOException;
@@ -91,7 +90,7 @@ public final class AotCacheTrainer {
     try (World world = World.start(WorldOptions.in(directory));
         AwsProxy table = AwsProxy.ofDynamo(world.dynamo().endpoint())) {
       world.topics().create(List.of(EVENTS), 1, Topics.LOG_APPEND_TIME);
-      world.setUp(RelayJar.find());
+      world.setUp(Map.of());
       ProcessBuilder relay = new ProcessBuilder(command);
       relay.environment().putAll(world.environment());
       relay.environment().putAll(settings(world));
@@ -106,7 +105,7 @@ public final class AotCacheTrainer {
       return;
     }
     try (World world = World.start(WorldOptions.in(Directories.local()))) {
-      world.setUp(jar);
+      world.setUp(Map.of());
       // A local relay has no optimizing compiler, and so no use for profiles.
       run(world, world.startTraining(jar, settings(world)), /* steadyIds= */ 0);
     }

@@ -6,7 +6,6 @@ import io.delayline.local.World;
 import io.delayline.local.WorldOptions;
 import io.delayline.local.drill.Counters;
 import io.delayline.local.drill.KafkaClients;
-import io.delayline.local.process.RelayJar;
 import io.delayline.runtime.MeterNames;
 import io.delayline.testkit.ScaledTimes;
 import java.io.IOException;
@@ -54,7 +53,7 @@ public final class ImageFilesCheck {
     Path directory = Path.of(arguments[0]);
     try (World world = World.start(WorldOptions.in(directory))) {
       var clients = new KafkaClients(world.bootstrap());
-      world.setUp(RelayJar.find());
+      world.setUp(Map.of());
       keepCompression(clients);
       world.topics().create(List.of(TARGET), 1, Map.of());
       var command = new ProcessBuilder(Arrays.copyOfRange(arguments, 2, arguments.length));
@@ -71,7 +70,7 @@ public final class ImageFilesCheck {
     System.exit(0);
   }
 
-  /** With the setting that {@code --setup} chooses, the broker would decompress the records. */
+  /** With the setting that the setup chooses, the broker would decompress the records. */
   private static void keepCompression(KafkaClients clients)
       throws InterruptedException, ExecutionException {
     var topic = new ConfigResource(ConfigResource.Type.TOPIC, World.DELAY_TOPIC);

@@ -1,4 +1,4 @@
-package io.delayline.app;
+package io.delayline.ops.action.check;
 
 import io.delayline.feature.installation.Findings;
 import io.delayline.model.PrintableText;

@@ -1,4 +1,4 @@
-package io.delayline.local.e2e;
+package io.delayline.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,17 +20,17 @@ import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Follows "A second environment" in docs/deployment.md, and makes the mistakes that it names. */
-@Tag("slow")
-@ExtendWith(SharedWorldExtension.class)
-@ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ)
-class SharedResourcesIT {
+class SharedResourcesIT extends AbstractInstallationScenario {
+  SharedResourcesIT(OpsTestDeployment deployment) {
+ super(deployment);
+ }
+
   @Test
-  void aSecondInstallationInTheSameClusterNeedsItsOwnTopicAndGroup(World world) {
-    try (var first = new DelayTopicFixture(Site.in(world, "first-team"))) {
-      RelayProcess relay = first.start(ScaledTimes.EIGHT_SECONDS);
-      first.send(0, "delivered");
-      first.awaitCommitted(0, 1);
-      Map<String, String> second = settings(first.site, createResources(world, "second-team"));
+  void aSecondInstallationInTheSameClusterNeedsItsOwnTopicAndGroup() throws Exception {
+RelayProcess relay = install("first-team");
+deliver("delivered");
+awaitSettled();
+      Map<String, String> second = settings(site, createResources("second-team"));
       second.put("DELAYLINE_GROUP_ID", "second-team");
 
       assertCheck(
@@ -43,20 +43,18 @@ class SharedResourcesIT {
 
       Map<String, String> separate = new HashMap<>(second);
       separate.put("DELAYLINE_TOPIC", "second-team-delay");
-      first.site.createDelayTopic("second-team-delay", 1);
+      site.createDelayTopic("second-team-delay", 1);
       assertCheck(separate, 0, "All is well.");
 
       relay.stop();
       assertCheck(second, 1, "The consumer group 'first-team' has read the delay topic");
-    }
   }
 
   @Test
-  void aReplicaWhoseReadingsAreThrottledIsStillRefusedAnotherInstallationsQueue(World world) {
-    try (var owner = new DelayTopicFixture(Site.in(world, "owner"));
-        Site second = Site.in(world, "throttled");
+  void aReplicaWhoseReadingsAreThrottledIsStillRefusedAnotherInstallationsQueue() {
+install("owner");
+try (Site second = Site.in(world, "throttled");
         AwsProxy sqs = second.sqsProxy()) {
-      owner.start(ScaledTimes.EIGHT_SECONDS);
       var readings = new AtomicInteger();
       Fault throttled = Faults.throttled();
       // The readings fail more often than a call is retried.
@@ -75,7 +73,7 @@ class SharedResourcesIT {
       assertThat(replica.log())
           .contains("The queue 'owner-queue' belongs to the table 'owner-table'");
       assertThat(readings).hasValueGreaterThanOrEqualTo(50);
-      assertCheck(settings(owner.site, Map.of()), 0, "All is well.");
+      assertCheck(settings(site, Map.of()), 0, "All is well.");
     }
   }
 
@@ -86,7 +84,7 @@ class SharedResourcesIT {
     return settings;
   }
 
-  private static Map<String, String> createResources(World world, String name) {
+  private Map<String, String> createResources(String name) {
     world.tables().create(name);
     world.queues().createDelayQueue(name + "-delay");
     world.queues().createTickQueue(name + "-ticks.fifo");
@@ -97,8 +95,6 @@ class SharedResourcesIT {
   }
 
   private static void assertCheck(Map<String, String> settings, int exitCode, String text) {
-    RelayCommandResult result = InProcessRelayCli.execute(settings, "--check");
-    assertThat(result.out()).contains(text).doesNotContain("Cannot check");
-    assertThat(result.exit()).as(result.out()).isEqualTo(exitCode);
+assertThat(new InProcessCli(settings).run(exitCode, "check")).contains(text).doesNotContain("Cannot check");
   }
 }

@@ -1,4 +1,6 @@
-package io.delayline.adapter.kafka.admin;
+package io.delayline.ops.action.check;
+
+import io.delayline.adapter.kafka.admin.TopicValidator;
 
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaClientFactory;
@@ -22,7 +24,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * @param writeTopics the topics that every replica writes; target topics are unknown until records
  *     name them
  */
-public record KafkaPermissionChecker(
+record KafkaPermissionChecker(
     Collection<String> readTopics, Collection<String> writeTopics, String group) {
   /**
    * Returns a sentence for each missing permission, without changing the cluster. Skips topics that
@@ -31,7 +33,7 @@ public record KafkaPermissionChecker(
    * @param timeout the timeout of each request
    * @throws ServiceUnavailableException if Kafka is unavailable
    */
-  public List<String> missing(KafkaSettings settings, Duration timeout) {
+  List<String> missing(KafkaSettings settings, Duration timeout) {
     List<String> missing = new ArrayList<>();
     try (ClusterAdmin admin = new KafkaClientFactory(settings).admin(timeout)) {
       readTopics.stream()

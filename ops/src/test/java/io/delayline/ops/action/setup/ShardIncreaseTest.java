@@ -1,6 +1,5 @@
-package io.delayline.app;
+package io.delayline.ops.action.setup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -12,15 +11,12 @@ import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.ConfigurationException;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The output of {@code --shards}. */
-class RelayShardsTest {
+/** The output of {@code delayline shards}. */
+class ShardIncreaseTest {
   private final TestTable table = new TestTable();
-  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
   @BeforeEach
   void fourShards() {
@@ -32,12 +28,8 @@ class RelayShardsTest {
 
   @Test
   void raisesTheCountIdempotently() {
-    assertThat(raise(table, 16)).isZero();
-    assertThat(raise(table, 16)).isZero();
-    assertThat(out.toString(UTF_8).lines())
-        .containsExactly(
-            "The table delayline has 16 shards now, up from 4.",
-            "The table delayline has 16 shards already.");
+    assertThat(raise(table, 16)).isEqualTo("The table delayline has 16 shards now, up from 4.");
+    assertThat(raise(table, 16)).isEqualTo("The table delayline has 16 shards already.");
   }
 
   @Test
@@ -65,8 +57,7 @@ class RelayShardsTest {
     assertThatThrownBy(() -> raise(table, 8))
         .isInstanceOf(ConfigurationException.class)
         .hasMessageEndingWith("; run the command again to complete the change.");
-    assertThat(raise(table, 8)).isZero();
-    assertThat(out.toString(UTF_8)).startsWith("The table delayline has 8 shards now, up from 4.");
+    assertThat(raise(table, 8)).isEqualTo("The table delayline has 8 shards now, up from 4.");
   }
 
   @Test
@@ -107,8 +98,7 @@ class RelayShardsTest {
         .endsWith(".");
   }
 
-  private int raise(TestTable at, int shards) {
-    return RelayCommands.shards(
-        at.checkpoints(), "delayline", shards, new PrintStream(out, true, UTF_8));
+  private static String raise(TestTable at, int shards) {
+    return ShardIncrease.run(at.checkpoints(), "delayline", shards);
   }
 }

@@ -1,5 +1,6 @@
-package io.delayline.app;
+package io.delayline.ops.action.check;
 
+import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.feature.journal.JournalEntry.QueueSettings;
 import io.delayline.feature.journal.JournalStore;
@@ -45,7 +46,7 @@ record QueueSizeCheck(String queue, int messageBytes) {
   }
 
   private Optional<DelayedMessage> firstOversized(SeriesStore series) {
-    var packer = new BundlePacker(StorageFactory.CODEC, messageBytes);
+    var packer = new BundlePacker(new BundleCodec(), messageBytes);
     List<IndexEntry> page = series.list(Optional.empty(), Optional.empty(), PAGE_SIZE);
     while (!page.isEmpty()) {
       for (IndexEntry entry : page) {

@@ -1,4 +1,4 @@
-package io.delayline.app;
+package io.delayline.ops.action.check;
 
 import io.delayline.config.Config;
 import java.util.ArrayList;

@@ -1,13 +1,15 @@
-package io.delayline.app;
+package io.delayline.ops.cli;
 
 import io.delayline.adapter.kafka.admin.TopicSetupOptions;
+import io.delayline.model.PrintableText;
+import io.delayline.model.WholeNumberParser;
 import io.delayline.runtime.ConfigurationException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The command-line options that describe the topics to create. */
-public final class TopicSetupArguments {
+final class TopicSetupArguments {
   /** A sanity limit, far above practical partition counts. */
   private static final int MAX_PARTITIONS = 100_000;
 
@@ -38,30 +40,31 @@ public final class TopicSetupArguments {
   private Map<String, String> topicConfig = Map.of();
 
   /** Throws {@link ConfigurationException} if a number is out of range. */
-  public TopicSetupOptions toOptions() {
+  TopicSetupOptions toOptions() {
     TopicSetupOptions defaults = TopicSetupOptions.defaults();
     return new TopicSetupOptions(
         partitions == null
             ? defaults.delayPartitions()
-            : RelayCli.number("--partitions", partitions, MAX_PARTITIONS),
+            : number("--partitions", partitions, MAX_PARTITIONS),
         deadLetters == null
             ? defaults.deadLetterPartitions()
-            : RelayCli.number("--dead-letter-partitions", deadLetters, MAX_PARTITIONS),
+            : number("--dead-letter-partitions", deadLetters, MAX_PARTITIONS),
         replication == null
             ? defaults.replication()
-            : (short) RelayCli.number("--replication", replication, Short.MAX_VALUE),
+            : (short) number("--replication", replication, Short.MAX_VALUE),
         defaults.maxMessageBytes(),
         topicConfig,
         defaults.logAppendTime());
   }
 
-  void requireAbsent() {
-    if (partitions != null || replication != null || !topicConfig.isEmpty()) {
-      throw new ConfigurationException(
-          "--partitions, --replication and --topic-config are allowed with --setup only.");
-    }
-    if (deadLetters != null) {
-      throw new ConfigurationException("--dead-letter-partitions is allowed with --setup only.");
-    }
+  private static int number(String option, String text, int max) {
+    return (int)
+        WholeNumberParser.parse(text).stream()
+            .filter(number -> number >= 1 && number <= max)
+            .findFirst()
+            .orElseThrow(() ->
+                new ConfigurationException(
+                    "%s is %s; allowed: 1 to %d."
+                        .formatted(option, PrintableText.quoted(text), max)));
   }
 }

@@ -1,12 +1,13 @@
-package io.delayline.local.contract;
+package io.delayline.ops.action.check;
+
+import java.time.Duration;
+
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.KafkaSettings;
-import io.delayline.adapter.kafka.admin.KafkaPermissionChecker;
 import io.delayline.local.BrokerOptions;
 import io.delayline.local.KafkaBroker;
-import io.delayline.local.Timing;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,22 +39,21 @@ class KafkaPermissionCheckerIT {
   @TempDir private static Path data;
 
   @Test
-  void namesEachMissingPermission() {
+  void namesEachMissingPermission() throws Exception {
     try (KafkaBroker broker = KafkaBroker.start(data, new BrokerOptions(0, 0, ACL_CONFIG));
         Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrap()))) {
       var topics = List.of(new NewTopic("delay", 1, (short) 1), new NewTopic("dead", 1, (short) 1));
-      SharedKafkaExtension.await(admin.createTopics(topics).all()::get);
+      admin.createTopics(topics).all().get();
       assertThat(missing(broker)).isEmpty();
 
-      SharedKafkaExtension.await(
-          admin
+      admin
                   .createAcls(
                       List.of(
                           allowOnly(AclOperation.WRITE, ResourceType.TOPIC, "delay"),
                           allowOnly(AclOperation.READ, ResourceType.TOPIC, "dead"),
                           allowOnly(AclOperation.DESCRIBE, ResourceType.GROUP, "group")))
                   .all()
-              ::get);
+              .get();
 
       Awaitility.await()
           .untilAsserted(() ->
@@ -72,7 +72,7 @@ class KafkaPermissionCheckerIT {
     var settings =
         new KafkaSettings(
             Map.of("bootstrap.servers", broker.bootstrap()), Map.of(), Map.of(), Map.of());
-    return CHECKER.missing(settings, Timing.TIMEOUT);
+    return CHECKER.missing(settings, Duration.ofMinutes(1));
   }
 
   /** Once a resource has an ACL, all other operations on it are denied. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The log and the exit codes of a run that stops before it has connected. */
 @Timeout(120)
-class RelayCommandsTest {
+class ReplicaRunnerTest {
   private static final Map<String, String> ACCESS =
       Map.of(
           "aws.region", "eu-central-1", "aws.accessKeyId", "test", "aws.secretAccessKey", "test");
@@ -33,7 +33,7 @@ class RelayCommandsTest {
 
   private int run() throws Exception {
     try (var broker = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
-      return RelayCommands.run(
+      return ReplicaRunner.run(
           ReplicaFixture.config(
               Map.of(
                   "HTTP_PORT",
@@ -53,7 +53,7 @@ class RelayCommandsTest {
   @Test
   void logsTheVersionAndTheResourcesBeforeItConnects() throws Exception {
     lifecycle.requestStop();
-    try (var log = new CapturedLog(RelayCommands.class)) {
+    try (var log = new CapturedLog(ReplicaRunner.class)) {
       run();
       assertThat(log.lines())
           .singleElement()
@@ -76,7 +76,7 @@ class RelayCommandsTest {
             "rows",
             "S3_BUCKET",
             "slices");
-    assertThat(RelayCommands.startLine(ReplicaFixture.config(names)))
+    assertThat(ReplicaRunner.startLine(ReplicaFixture.config(names)))
         .endsWith("delay queue q, burst queue b, tick queue t.fifo, table rows, bucket slices");
   }
 

@@ -1,7 +1,8 @@
-package io.delayline.app;
+package io.delayline.ops.action.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.app.ReplicaFixture;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,9 @@
-package io.delayline.local.e2e;
+package io.delayline.ops;
 
-import static io.delayline.local.e2e.DelayTopicFixture.eventually;
+import static org.awaitility.Awaitility.await;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.BrokerOptions;
@@ -25,22 +28,21 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The relay's topics keep their records on a cluster whose defaults would delete them. */
 @Tag("slow")
-@ExtendWith(SharedWorldExtension.class)
-@ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ)
+@ExtendWith(OpsTestDeployment.DeploymentResolver.class)
 class TopicRetentionIT {
   private static Site site;
   private static KafkaBroker forgetful;
 
   @BeforeAll
-  static void start(World world) {
-    site = Site.in(world, "retention");
+  static void start(OpsTestDeployment deployment, @TempDir Path directory) {
+    site = deployment.newSite("retention");
     Map<String, String> defaults =
         Map.of(
             "log.retention.ms", "30000",
             "log.retention.bytes", "1000000",
             "log.cleanup.policy", "compact");
     forgetful =
-        KafkaBroker.start(SharedWorldExtension.directory(), new BrokerOptions(0, 0, defaults));
+        KafkaBroker.start(directory, new BrokerOptions(0, 0, defaults));
   }
 
   @AfterAll
@@ -69,8 +71,8 @@ class TopicRetentionIT {
   }
 
   @Test
-  void aLongerDefaultOfTheClusterWins(World world) throws Exception {
-    Map<String, String> settings = settings(world.kafka().bootstrap(), "retention-short");
+  void aLongerDefaultOfTheClusterWins(OpsTestDeployment deployment) throws Exception {
+    Map<String, String> settings = settings(deployment.bootstrap(), "retention-short");
     settings.put("DELAYLINE_TTL_GRACE", "1d");
     settings.put("DELAYLINE_HORIZON", "2d");
 
@@ -84,7 +86,7 @@ class TopicRetentionIT {
   void theOperatorsConfigWins() throws Exception {
     Map<String, String> settings = settings(forgetful.bootstrap(), "chosen");
 
-    setup(settings, "--topic-config", "retention.ms=1000");
+    setup(settings, "--topic-config=retention.ms=1000");
 
     assertThat(retention(settings, "chosen")).startsWith("1000");
     assertThat(retention(settings, "chosen.dlt")).startsWith("1000");
@@ -104,7 +106,7 @@ class TopicRetentionIT {
 
     KafkaConfigsAdvice.follow(check(settings));
 
-    eventually(() -> assertThat(check(settings)).doesNotContain("kafka-configs"));
+    await().atMost(Site.START_LIMIT).untilAsserted(() -> assertThat(check(settings)).doesNotContain("kafka-configs"));
     assertThat(retention(settings, "old")).containsExactly(days(7), "-1", "delete");
     assertThat(retention(settings, "old.dlt")).containsExactly(days(400), "-1", "delete");
   }
@@ -117,18 +119,12 @@ class TopicRetentionIT {
   }
 
   private static void setup(Map<String, String> settings, String... more) {
-    var arguments = Stream.of("--setup", "--partitions=1", "--dead-letter-partitions=1");
-    RelayCommandResult setup =
-        InProcessRelayCli.execute(
-            settings, Stream.concat(arguments, Stream.of(more)).toArray(String[]::new));
-    assertThat(setup.exit()).as(setup.toString()).isZero();
-    assertThat(setup.out()).doesNotContain("warning");
+    String arguments = "setup --partitions=1 --dead-letter-partitions=1 " + String.join(" ", more);
+    assertThat(new InProcessCli(settings).run(0, arguments)).doesNotContain("warning");
   }
 
   private static String check(Map<String, String> settings) {
-    RelayCommandResult check = InProcessRelayCli.execute(settings, "--check");
-    assertThat(check.exit()).as(check.toString()).isZero();
-    return check.out();
+    return new InProcessCli(settings).run(0, "check");
   }
 
   private static List<String> retention(Map<String, String> settings, String topic)

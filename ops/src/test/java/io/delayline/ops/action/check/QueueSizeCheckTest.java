@@ -1,4 +1,4 @@
-package io.delayline.app;
+package io.delayline.ops.action.check;
 
 import static io.delayline.codec.SampleMessages.NOON;
 import static org.assertj.core.api.Assertions.assertThat;

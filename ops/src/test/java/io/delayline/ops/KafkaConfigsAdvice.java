@@ -1,4 +1,4 @@
-package io.delayline.local.e2e;
+package io.delayline.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.delayline.app;
+package io.delayline.ops.action.check;
 
 import io.delayline.adapter.aws.cloudwatch.CloudWatchPublisher;
 import io.delayline.adapter.aws.dynamodb.DynamoPermissionChecker;
@@ -10,11 +10,14 @@ import io.delayline.adapter.aws.sqs.SqsPermissionChecker;
 import io.delayline.adapter.aws.sqs.SqsTickQueue;
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaClientFactory;
-import io.delayline.adapter.kafka.admin.KafkaPermissionChecker;
 import io.delayline.adapter.kafka.admin.TopicValidationReport;
 import io.delayline.adapter.kafka.admin.TopicValidator;
-import io.delayline.app.CheckFinding.Kind;
+import io.delayline.app.AwsResources;
+import io.delayline.app.ConsumerGroupCheck;
+import io.delayline.app.InstallationFactory;
+import io.delayline.app.KafkaAdapters;
 import io.delayline.config.Config;
+import io.delayline.config.SettingsResolver;
 import io.delayline.feature.installation.DowntimeCheck;
 import io.delayline.feature.installation.Findings;
 import io.delayline.feature.installation.Installation;
@@ -26,6 +29,7 @@ import io.delayline.feature.installation.TopicCheck;
 import io.delayline.feature.installation.TopicFault;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.TimeZoneRules;
+import io.delayline.ops.action.check.CheckFinding.Kind;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.checkpoint.Frontier;
@@ -48,8 +52,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Implements {@code --check}: verifies every configured resource and permission. */
-final class InstallationCheck {
+/** Verifies every configured resource and permission. */
+public final class InstallationCheck {
   private static final String UNUSED = "which no replica has used yet";
   private static final String NO_FRONTIER =
       "whose frontier is missing: a running replica restores it from the cursors";
@@ -73,15 +77,44 @@ final class InstallationCheck {
   /** Empty unless the delay queue could be opened. */
   private Optional<QueueSizeCheck> queueSize = Optional.empty();
 
-  InstallationCheck(Config config, Consumer<CheckFinding> findings) {
+  private InstallationCheck(Config config, Consumer<CheckFinding> findings) {
     this.config = config;
     this.findings = findings;
     this.groupId = config.topics().groupId();
     this.clock = config.newSkewMonitor();
   }
 
-  /** Reports the findings and returns the number of problems. */
-  int run() {
+  /**
+   * Reports the findings, and returns the features that are off.
+   *
+   * @throws ConfigurationException if a Kafka client rejects its settings
+   */
+  public static List<DisabledFeature> run(Config config, Consumer<CheckFinding> findings) {
+    KafkaAdapters.validateSettings(config);
+    Config effective = resolve(config, findings);
+    new InstallationCheck(effective, findings).checkAll();
+    return DisabledFeature.of(effective);
+  }
+
+  /** Returns the settings as they are if the table cannot be read, which the check then reports. */
+  private static Config resolve(Config config, Consumer<CheckFinding> findings) {
+    try (var aws =
+        AwsResources.create(config.newSkewMonitor(), config, new SimpleMeterRegistry())) {
+      SettingsResolver table = InstallationFactory.settingsResolver(aws.table());
+      try {
+        Config effective = table.resolve(config);
+        findings.accept(new CheckFinding(Kind.FOUND, table.describeChange(effective)));
+        return effective;
+      } catch (ConfigurationException e) {
+        findings.accept(new CheckFinding(Kind.PROBLEM, String.valueOf(e.getMessage())));
+        return config;
+      }
+    } catch (ConfigurationException | ServiceUnavailableException _) {
+      return config;
+    }
+  }
+
+  private void checkAll() {
     KafkaAdapters.warnings(config).forEach(this::warning);
     runCheck(this::checkTopics);
     runCheck(() -> groupId = ConsumerGroupCheck.resolveGroupId(config, this::warning));
@@ -93,7 +126,6 @@ final class InstallationCheck {
     found("time zone rules " + TimeZoneRules.VERSION + " in this Java runtime");
     clock.unreadyReason().ifPresent(problems::add);
     problems.forEach(problem -> findings.accept(new CheckFinding(Kind.PROBLEM, problem)));
-    return problems.size();
   }
 
   /** Records a failure as a problem, so that the remaining checks still run. */
@@ -108,7 +140,7 @@ final class InstallationCheck {
 
   private void checkTopics() {
     try (TopicValidator check =
-        TopicValidator.open(KafkaAdapters.settings(config), ServiceAdapters.ADMIN_TIMEOUT)) {
+        TopicValidator.open(KafkaAdapters.settings(config), KafkaAdapters.ADMIN_TIMEOUT)) {
       TopicValidationReport report = check.run(KafkaAdapters.ownTopics(config));
       report.found().forEach(this::found);
       new TreeMap<>(config.rules().topicTargets())
@@ -127,7 +159,7 @@ final class InstallationCheck {
 
   private void judgeUnsafeTopics(AwsResources aws, DynamoStores table) {
     var clients = new KafkaClientFactory(KafkaAdapters.settings(config));
-    try (ClusterAdmin admin = clients.admin(ServiceAdapters.ADMIN_TIMEOUT)) {
+    try (ClusterAdmin admin = clients.admin(KafkaAdapters.ADMIN_TIMEOUT)) {
       Installation own = InstallationFactory.create(config, groupId, aws, table, admin);
       TopicCheck.Verdict verdict =
           InstallationFactory.topicCheck(config, own, InstantSource.system()).run(unsafeTopics);
@@ -141,7 +173,7 @@ final class InstallationCheck {
     var written = new TreeSet<>(config.topics().deadLetterTopics());
     written.addAll(config.auxiliaryTopics());
     var checker = new KafkaPermissionChecker(config.topics().delayTopics(), written, groupId);
-    problems.addAll(checker.missing(KafkaAdapters.settings(config), ServiceAdapters.ADMIN_TIMEOUT));
+    problems.addAll(checker.missing(KafkaAdapters.settings(config), KafkaAdapters.ADMIN_TIMEOUT));
   }
 
   private void checkAws() {
@@ -223,7 +255,7 @@ final class InstallationCheck {
 
   private void checkOwnership(AwsResources aws, DynamoStores table) {
     var clients = new KafkaClientFactory(KafkaAdapters.settings(config));
-    try (ClusterAdmin admin = clients.admin(ServiceAdapters.ADMIN_TIMEOUT)) {
+    try (ClusterAdmin admin = clients.admin(KafkaAdapters.ADMIN_TIMEOUT)) {
       Installation own = InstallationFactory.create(config, groupId, aws, table, admin);
       InstantSource wall = InstantSource.system();
       StartCheck.Verdict verdict =

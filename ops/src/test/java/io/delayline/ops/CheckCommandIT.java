@@ -1,4 +1,12 @@
-package io.delayline.local.e2e;
+package io.delayline.ops;
+
+import static org.awaitility.Awaitility.await;
+import io.delayline.local.KafkaBroker;
+import io.delayline.local.RelayProcess;
+import org.apache.kafka.common.security.plain.PlainLoginModule;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,17 +35,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** {@code --check} reports missing resources and permissions; {@code --setup} creates topics. */
-@ExtendWith(SharedWorldExtension.class)
-@ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ)
+/** {@code check} reports missing resources and permissions; {@code setup} creates topics. */
+@ExtendWith(OpsTestDeployment.DeploymentResolver.class)
 class CheckCommandIT {
   private static World world;
   private static Site site;
 
   @BeforeAll
-  static void start(World shared) {
-    world = shared;
-    site = Site.in(shared, "check");
+  static void start(OpsTestDeployment deployment) {
+    world = deployment.world();
+    site = deployment.newSite("check");
   }
 
   @AfterAll
@@ -45,13 +52,9 @@ class CheckCommandIT {
     site.close();
   }
 
-  /** The one case that starts the jar. */
   @Test
   void passesWhenAllResourcesExist() {
-    RelayCommandResult check = RelayCommandResult.run(site.environment(), "--check");
-
-    assertThat(check.exit()).as(check.toString()).isZero();
-    assertThat(check.out())
+    assertThat(check(0, site.environment()))
         .contains(
             site.delayTopic(),
             site.deadLetterTopic(),
@@ -77,9 +80,8 @@ class CheckCommandIT {
         environment.putAll(proxy.environment());
       }
 
-      RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
+      check(0, environment);
 
-      assertThat(check.exit()).as(check.toString()).isZero();
       assertThat(failed).contains("GetQueueAttributes", "DescribeTable", "Query");
     }
   }
@@ -89,10 +91,7 @@ class CheckCommandIT {
     Map<String, String> environment = site.environment();
     environment.put("DELAYLINE_PRODUCER_LINGERMS", "5");
 
-    RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
-
-    assertThat(check.exit()).as(check.toString()).isZero();
-    assertThat(check.out())
+    assertThat(check(0, environment))
         .contains("warning  DELAYLINE_PRODUCER_LINGERMS ", "DELAYLINE_PRODUCER_LINGER_MS.");
   }
 
@@ -168,12 +167,11 @@ class CheckCommandIT {
       while (!missing.isEmpty()) {
         sqs.fault(Faults.denied(Set.copyOf(missing)));
         dynamo.fault(Faults.denied(Set.copyOf(missing)));
-        RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
+        String check = check(1, environment);
 
-        assertThat(check.exit()).as(check.toString()).isEqualTo(1);
         assertThat(
                 missing.removeIf(
-                    permission -> check.out().contains("IAM action " + permission + " ")))
+                    permission -> check.contains("IAM action " + permission + " ")))
             .as("lacking %s: %s", missing, check)
             .isTrue();
       }
@@ -181,10 +179,9 @@ class CheckCommandIT {
       // A role that was made for an earlier release must keep working.
       sqs.fault(Faults.denied(optional));
       dynamo.fault(Faults.denied(optional));
-      RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
-      assertThat(check.out()).contains("warning  Cannot check", "Grant sqs:ListQueueTags");
-      assertThat(check.out()).contains("warning  The IAM action dynamodb:PartiQLSelect ");
-      assertThat(check.exit()).as(check.toString()).isZero();
+      assertThat(check(0, environment))
+.contains("warning  Cannot check", "Grant sqs:ListQueueTags")
+.contains("warning  The IAM action dynamodb:PartiQLSelect ");
     }
   }
 
@@ -201,15 +198,57 @@ class CheckCommandIT {
     Map<String, String> environment = site.environment();
     environment.put("DELAYLINE_TOPIC", "check-new");
 
-    RelayCommandResult setup = InProcessRelayCli.execute(environment, "--setup");
-    RelayCommandResult again = InProcessRelayCli.execute(environment, "--setup");
+    new InProcessCli(environment).run(0, "setup");
+new InProcessCli(environment).run(0, "setup");
 
-    assertThat(setup.exit()).as(setup.toString()).isZero();
-    assertThat(again.exit()).as("a second time: %s", again).isZero();
     assertThat(partitions("check-new")).isEqualTo(64);
     assertThat(partitions("check-new.dlt")).isPositive();
-    RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
-    assertThat(check.exit()).as(check.toString()).isZero();
+    check(0, environment);
+  }
+
+  @Test
+  void checksTheBucket() {
+    Map<String, String> environment = site.environment();
+    environment.putAll(world.s3().createBucket("check-tier"));
+    assertThat(new InProcessCli(environment).run("check").output())
+        .contains("bucket check-tier", "Add a lifecycle rule");
+
+    environment.put("DELAYLINE_S3_BUCKET", "misspelled");
+    assertThat(check(1, environment)).contains("There is no bucket 'misspelled'");
+  }
+
+  @Test
+  void reportsWrongKafkaCredentialsOnce(@TempDir Path directory) throws Exception {
+    var secure = new AuthorizingBroker(directory);
+    try (var _ = KafkaBroker.start(directory, secure.options(List.of("relay")))) {
+      Map<String, String> environment = site.environment();
+      environment.putAll(secure.environment());
+      environment.put("DELAYLINE_KAFKA_SECURITY_PROTOCOL", "SASL_SSL");
+      environment.put("DELAYLINE_KAFKA_SASL_MECHANISM", "PLAIN");
+      environment.put(
+          "DELAYLINE_KAFKA_SASL_JAAS_CONFIG",
+          PlainLoginModule.class.getName() + " required username=\"relay\" password=\"wrong\";");
+
+      assertThat(check(1, environment)).containsOnlyOnce("Kafka authentication failed");
+    }
+  }
+
+  @ParameterizedTest(name = "{0}={1}")
+  @CsvSource({"DELAYLINE_LEAD, 20m", "DELAYLINE_PRODUCER_COMPRESSION_TYPE, zip"})
+  void checkAndSetupValidateLikeAReplica(String key, String value) {
+    RelayProcess replica = site.start(Map.of(key, value));
+    await().atMost(Site.START_LIMIT).until(() -> !replica.isAlive());
+    var cli = new InProcessCli(site.environment()).with(Map.of(key, value));
+
+    for (String command : List.of("check", "setup")) {
+      String error = cli.run(1, command).strip();
+      assertThat(error).contains(key).hasLineCount(1);
+      assertThat(replica.log().lines()).contains(error);
+    }
+  }
+
+  private static String check(int exitCode, Map<String, String> environment) {
+    return new InProcessCli(environment).run(exitCode, "check");
   }
 
   private static int partitions(String topic) throws ExecutionException, InterruptedException {
@@ -224,9 +263,6 @@ class CheckCommandIT {
     Map<String, String> environment = site.environment();
     environment.putAll(changes);
 
-    RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
-
-    assertThat(check.exit()).as(check.toString()).isEqualTo(1);
-    assertThat(check.out() + check.err()).contains(name).doesNotContain("\tat ");
+    assertThat(check(1, environment)).contains(name).doesNotContain("\tat ");
   }
 }
