@@ -1,16 +1,11 @@
 package io.delayline.ops;
 
-import static org.awaitility.Awaitility.await;
-import io.delayline.local.KafkaBroker;
-import io.delayline.local.RelayProcess;
-import org.apache.kafka.common.security.plain.PlainLoginModule;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.delayline.local.KafkaBroker;
 import io.delayline.local.Ports;
+import io.delayline.local.RelayProcess;
 import io.delayline.local.World;
 import io.delayline.local.drill.AwsProxy;
 import io.delayline.local.drill.Fault;
@@ -28,12 +23,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code check} reports missing resources and permissions; {@code setup} creates topics. */
 @ExtendWith(OpsTestDeployment.DeploymentResolver.class)
@@ -169,9 +166,7 @@ class CheckCommandIT {
         dynamo.fault(Faults.denied(Set.copyOf(missing)));
         String check = check(1, environment);
 
-        assertThat(
-                missing.removeIf(
-                    permission -> check.contains("IAM action " + permission + " ")))
+        assertThat(missing.removeIf(permission -> check.contains("IAM action " + permission + " ")))
             .as("lacking %s: %s", missing, check)
             .isTrue();
       }
@@ -180,8 +175,8 @@ class CheckCommandIT {
       sqs.fault(Faults.denied(optional));
       dynamo.fault(Faults.denied(optional));
       assertThat(check(0, environment))
-.contains("warning  Cannot check", "Grant sqs:ListQueueTags")
-.contains("warning  The IAM action dynamodb:PartiQLSelect ");
+          .contains("warning  Cannot check", "Grant sqs:ListQueueTags")
+          .contains("warning  The IAM action dynamodb:PartiQLSelect ");
     }
   }
 
@@ -199,7 +194,7 @@ class CheckCommandIT {
     environment.put("DELAYLINE_TOPIC", "check-new");
 
     new InProcessCli(environment).run(0, "setup");
-new InProcessCli(environment).run(0, "setup");
+    new InProcessCli(environment).run(0, "setup");
 
     assertThat(partitions("check-new")).isEqualTo(64);
     assertThat(partitions("check-new.dlt")).isPositive();

@@ -3,7 +3,6 @@ package io.delayline.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.RelayProcess;
-import io.delayline.local.World;
 import io.delayline.local.drill.AwsProxy;
 import io.delayline.local.drill.Fault;
 import io.delayline.local.drill.Faults;
@@ -13,47 +12,41 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Follows "A second environment" in docs/deployment.md, and makes the mistakes that it names. */
 class SharedResourcesIT extends AbstractInstallationScenario {
   SharedResourcesIT(OpsTestDeployment deployment) {
- super(deployment);
- }
+    super(deployment);
+  }
 
   @Test
   void aSecondInstallationInTheSameClusterNeedsItsOwnTopicAndGroup() throws Exception {
-RelayProcess relay = install("first-team");
-deliver("delivered");
-awaitSettled();
-      Map<String, String> second = settings(site, createResources("second-team"));
-      second.put("DELAYLINE_GROUP_ID", "second-team");
+    RelayProcess relay = install("first-team");
+    deliver("delivered");
+    awaitSettled();
+    Map<String, String> second = settings(site, createResources("second-team"));
+    second.put("DELAYLINE_GROUP_ID", "second-team");
 
-      assertCheck(
-          second,
-          1,
-          "The consumer group 'first-team' is reading the delay topic 'first-team-delay'");
-      Map<String, String> allowed = new HashMap<>(second);
-      allowed.put("DELAYLINE_SHARED_RESOURCES", "warn");
-      assertCheck(allowed, 0, "warning  The consumer group 'first-team' is reading");
+    assertCheck(
+        second, 1, "The consumer group 'first-team' is reading the delay topic 'first-team-delay'");
+    Map<String, String> allowed = new HashMap<>(second);
+    allowed.put("DELAYLINE_SHARED_RESOURCES", "warn");
+    assertCheck(allowed, 0, "warning  The consumer group 'first-team' is reading");
 
-      Map<String, String> separate = new HashMap<>(second);
-      separate.put("DELAYLINE_TOPIC", "second-team-delay");
-      site.createDelayTopic("second-team-delay", 1);
-      assertCheck(separate, 0, "All is well.");
+    Map<String, String> separate = new HashMap<>(second);
+    separate.put("DELAYLINE_TOPIC", "second-team-delay");
+    site.createDelayTopic("second-team-delay", 1);
+    assertCheck(separate, 0, "All is well.");
 
-      relay.stop();
-      assertCheck(second, 1, "The consumer group 'first-team' has read the delay topic");
+    relay.stop();
+    assertCheck(second, 1, "The consumer group 'first-team' has read the delay topic");
   }
 
   @Test
   void aReplicaWhoseReadingsAreThrottledIsStillRefusedAnotherInstallationsQueue() {
-install("owner");
-try (Site second = Site.in(world, "throttled");
+    install("owner");
+    try (Site second = Site.in(world, "throttled");
         AwsProxy sqs = second.sqsProxy()) {
       var readings = new AtomicInteger();
       Fault throttled = Faults.throttled();
@@ -95,6 +88,8 @@ try (Site second = Site.in(world, "throttled");
   }
 
   private static void assertCheck(Map<String, String> settings, int exitCode, String text) {
-assertThat(new InProcessCli(settings).run(exitCode, "check")).contains(text).doesNotContain("Cannot check");
+    assertThat(new InProcessCli(settings).run(exitCode, "check"))
+        .contains(text)
+        .doesNotContain("Cannot check");
   }
 }

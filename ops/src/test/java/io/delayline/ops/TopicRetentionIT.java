@@ -1,16 +1,13 @@
 package io.delayline.ops;
 
-import static org.awaitility.Awaitility.await;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.delayline.local.BrokerOptions;
 import io.delayline.local.KafkaBroker;
 import io.delayline.local.Topics;
-import io.delayline.local.World;
 import io.delayline.local.drill.Site;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The relay's topics keep their records on a cluster whose defaults would delete them. */
 @Tag("slow")
@@ -41,8 +37,7 @@ class TopicRetentionIT {
             "log.retention.ms", "30000",
             "log.retention.bytes", "1000000",
             "log.cleanup.policy", "compact");
-    forgetful =
-        KafkaBroker.start(directory, new BrokerOptions(0, 0, defaults));
+    forgetful = KafkaBroker.start(directory, new BrokerOptions(0, 0, defaults));
   }
 
   @AfterAll
@@ -106,7 +101,9 @@ class TopicRetentionIT {
 
     KafkaConfigsAdvice.follow(check(settings));
 
-    await().atMost(Site.START_LIMIT).untilAsserted(() -> assertThat(check(settings)).doesNotContain("kafka-configs"));
+    await()
+        .atMost(Site.START_LIMIT)
+        .untilAsserted(() -> assertThat(check(settings)).doesNotContain("kafka-configs"));
     assertThat(retention(settings, "old")).containsExactly(days(7), "-1", "delete");
     assertThat(retention(settings, "old.dlt")).containsExactly(days(400), "-1", "delete");
   }

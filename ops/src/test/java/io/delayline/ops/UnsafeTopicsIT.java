@@ -3,8 +3,8 @@ package io.delayline.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.delayline.local.drill.Site;
 import io.delayline.local.RelayProcess;
+import io.delayline.local.drill.Site;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -63,7 +63,8 @@ class UnsafeTopicsIT extends AbstractInstallationScenario {
     }
     await()
         .atMost(Site.START_LIMIT)
-        .untilAsserted(() -> assertThat(cli(1, "check")).containsPattern("PROBLEM .*adding-new.dlt"));
+        .untilAsserted(
+            () -> assertThat(cli(1, "check")).containsPattern("PROBLEM .*adding-new.dlt"));
   }
 
   /** Creates a delay topic and its dead-letter topic, but for their sizes with the defaults. */

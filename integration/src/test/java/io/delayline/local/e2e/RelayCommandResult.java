@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The exit code, standard output and standard error of a run of the relay's jar that ends by itself. */
+/**
+ * The exit code, standard output and standard error of a run of the relay's jar that ends by
+ * itself.
+ */
 record RelayCommandResult(int exit, String out, String err) {
   private static final long TIMEOUT_SECONDS = Timing.TIMEOUT.toSeconds();
 

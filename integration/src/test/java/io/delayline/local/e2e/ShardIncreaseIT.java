@@ -1,14 +1,9 @@
 package io.delayline.local.e2e;
 
-import io.delayline.local.Tables;
-import io.delayline.adapter.aws.dynamodb.DynamoStores;
-import io.delayline.relay.checkpoint.ShardExpander;
-import io.delayline.runtime.Host;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.local.Tables;
 import io.delayline.local.Timing;
 import io.delayline.local.World;
 import io.delayline.local.drill.Counters;
@@ -17,11 +12,13 @@ import io.delayline.local.drill.Sender;
 import io.delayline.local.drill.Site;
 import io.delayline.local.drill.TableProbe;
 import io.delayline.local.drill.TargetTopicReader;
+import io.delayline.relay.checkpoint.ShardExpander;
+import io.delayline.runtime.Host;
 import io.delayline.testkit.ScaledTimes;
 import io.delayline.testkit.Sleep;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -36,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** An operator raises the number of shards, while rows wait in the old ones. */

@@ -78,7 +78,7 @@ public final class FullComparison implements Recovery {
 
   @Override
   public void requireChoice() {
-    messages.requireChoice();
+    sources.requireChoice();
   }
 
   /**

@@ -4,10 +4,14 @@ import io.delayline.app.InstallationFactory;
 import io.delayline.config.Config;
 import io.delayline.feature.installation.Installation;
 import io.delayline.feature.installation.ReplacementCheck;
+import io.delayline.feature.journal.JournalEntry.SavedOffsets;
+import io.delayline.ops.recovery.context.FormerOffsets;
 import io.delayline.ops.source.table.BulkRetrier;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -19,8 +23,25 @@ record RecoveredInstallation(Config config) {
     return ask(own -> replacements(own).isRestoredTable());
   }
 
-  Set<String> topicsHeldSince(Instant time) {
-    return ask(own -> own.topicsHeldSince(time));
+  /** Returns the delay topics without offsets in which the group has had some. */
+  Map<String, FormerOffsets> formerOffsets() {
+    return ask(own -> {
+      Map<String, FormerOffsets> former = new HashMap<>();
+      for (String topic : own.unreadTopics()) {
+        String log = own.groups().logId(topic);
+        own.table()
+            .offsets(log)
+            .ifPresent(
+                entry -> former.put(topic, new FormerOffsets(entry.lostAfter(), saved(own, log))));
+      }
+      return former;
+    });
+  }
+
+  private static Optional<SavedOffsets> saved(Installation own, String log) {
+    return own.table().journal().read(SavedOffsets.class, Instant.EPOCH).stream()
+        .filter(saved -> saved.log().equals(log))
+        .findAny();
   }
 
   /** Lets the replicas start on the table, if the recovery has restored its cancels. */

@@ -3,6 +3,7 @@ package io.delayline.ops.recovery;
 import io.delayline.adapter.aws.AwsClientFactory;
 import io.delayline.ops.action.setup.AwsSetup;
 import io.delayline.ops.fact.settings.SettingsTimeline;
+import io.delayline.ops.recovery.context.FormerOffsets;
 import io.delayline.ops.recovery.context.RecoveryBucket;
 import io.delayline.ops.recovery.context.RecoveryContext;
 import io.delayline.ops.recovery.context.RecoveryOffsets;
@@ -17,6 +18,7 @@ import io.delayline.runtime.Host;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -137,9 +139,9 @@ public final class RecoveryRun {
   private RecoveryOffsets checkPermissions() {
     Set<String> topics = settings.config().topics().delayTopics();
     RecoveryPermissions.requireReads(cluster, topics);
-    Set<String> held =
-        tables.own().isEmpty() ? Set.of() : installation.topicsHeldSince(options.damagedAt());
-    var offsets = new RecoveryOffsets(cluster, topics, options.damagedAt(), held);
+    Map<String, FormerOffsets> former =
+        tables.own().isEmpty() ? Map.of() : installation.formerOffsets();
+    var offsets = new RecoveryOffsets(cluster, topics, options.damagedAt(), former);
     offsets.read();
     Optional<String> problem =
         offsets.haveExpired() ? RecoveryPermissions.commitProblem(cluster) : Optional.empty();

@@ -1,7 +1,5 @@
 package io.delayline.feature.installation;
 
-import io.delayline.feature.journal.JournalEntry.GroupOffsets;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,23 +36,9 @@ public record Installation(
   }
 
   /** The delay topics in which the group has no offsets, so that it reads them from the start. */
-  Set<String> unreadTopics() {
+  public Set<String> unreadTopics() {
     Set<String> topics = new TreeSet<>(settings.delayTopics());
     topics.removeAll(groups.committedTopics(groupId));
-    return topics;
-  }
-
-  /**
-   * The delay topics that are held for lost offsets, and that the group still read at this time.
-   */
-  public Set<String> topicsHeldSince(Instant time) {
-    Set<String> topics = unreadTopics();
-    topics.removeIf(topic ->
-        table
-            .offsets(groups.logId(topic))
-            .flatMap(GroupOffsets::lostAfter)
-            .map(time::isAfter)
-            .orElse(true));
     return topics;
   }
 

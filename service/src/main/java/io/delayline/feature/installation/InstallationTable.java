@@ -82,7 +82,7 @@ public record InstallationTable(
   }
 
   /** Returns the latest entry for a log; empty if the group is not known to have read it. */
-  Optional<GroupOffsets> offsets(String log) {
+  public Optional<GroupOffsets> offsets(String log) {
     return Stream.concat(
             offsetsBeforeOwner().stream(), journal.read(GroupOffsets.class, Instant.EPOCH).stream())
         .filter(entry -> entry.log().equals(log))

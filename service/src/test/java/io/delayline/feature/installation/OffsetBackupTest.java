@@ -174,13 +174,13 @@ class OffsetBackupTest {
   }
 
   @Test
-  void aRecoverySetsAHeldTopicsOffsetsOnlyIfItGoesBackToTheStop() {
+  void theTableTellsARecoveryWhenTheGroupLastReadAHeldTopic() {
     stopForAWeek();
     account.guard(own);
     Instant stop = Instant.parse("2027-03-01T09:00:00Z");
 
-    assertThat(own.topicsHeldSince(stop)).containsExactly("delay");
-    assertThat(own.topicsHeldSince(stop.plusSeconds(1))).isEmpty();
+    assertThat(own.table().offsets(own.groups().logId("delay")).orElseThrow().lostAfter())
+        .contains(stop);
   }
 
   private Map<Integer, Commit> committed() {

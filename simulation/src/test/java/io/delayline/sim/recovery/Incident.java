@@ -425,11 +425,6 @@ final class Incident {
   }
 
   Recovery plan() {
-    // A scenario may have no record, but a group without any commit would count as expired.
-    if (!damages.contains(Damage.OFFSETS_EXPIRED) && kafka.kafka().commits().isEmpty()) {
-      env.topics().resetOffset(LAGGING, 0);
-    }
-
     Optional<Table> own = Optional.of(table()).filter(_ -> tableExists);
     Optional<Table> other =
         Optional.of(observed("copy", restored.open())).filter(_ -> copy == Copy.UNDER_ANOTHER_NAME);
@@ -458,7 +453,7 @@ final class Incident {
             copy == Copy.IN_PLACE,
             busyCluster(),
             new RecoveryOffsets(
-                kafka.kafka(), List.of(SimEnvironment.DELAY_TOPIC), damage, Set.of()),
+                kafka.kafka(), List.of(SimEnvironment.DELAY_TOPIC), damage, Map.of()),
             new ObjectStore() {
               @Override
               public void put(String bucket, String key, byte[] bytes, CallPurpose purpose) {

@@ -140,6 +140,26 @@ class RecoverySeriesProgressTest extends IncidentTestBase {
     assertThat(later.delivered()).containsExactly(2_000.0);
   }
 
+  /** Only the parked occurrence shows the start, which the next definition inherits in turn. */
+  @Test
+  void keepsAnInheritedStartAfterKafkaHasDeletedItsRecord() {
+    prepare(NEW_TABLE, 600, Damage.QUEUES_PURGED);
+    incident.beforeRecovery =
+        () -> {
+          deleteAll(ItemKind.INDEX);
+          incident.retainFrom(SimEnvironment.instant(100));
+        };
+    Timetable times = Timetable.every(150, 2_400);
+    s.env().series().define("i", "t0", Placement.on(0, 20), times);
+    s.env().series().defineWithoutStart("i", "t0", Placement.on(0, 200), times);
+    Request last = s.env().series().defineWithoutStart("i", "t0", Placement.on(0, 1_200), times);
+
+    incident.run();
+    s.run(2_410);
+
+    assertThat(last.delivered()).containsExactly(2_400.0);
+  }
+
   @Test
   void repeatsNothingOfAStoppedSeries() {
     Request series = prepareSeries();

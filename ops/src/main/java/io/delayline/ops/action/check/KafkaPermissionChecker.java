@@ -1,7 +1,5 @@
 package io.delayline.ops.action.check;
 
-import io.delayline.adapter.kafka.admin.TopicValidator;
-
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaProblems;

@@ -128,9 +128,9 @@ public record RecoveryContext(
   }
 
   /**
-   * Ask only {@link Withdrawals#isKnownCancelled}. A message whose cancel it misses is restored,
-   * and a replica drops it at its due time. A cancelled occurrence is restored to continue its
-   * series.
+   * For single messages, ask only {@link Withdrawals#isKnownCancelled}. A message whose cancel it
+   * misses is restored, and a replica drops it at its due time. A cancelled occurrence is restored
+   * to continue its series.
    */
   public Withdrawals withdrawals(Table table) {
     return Withdrawals.forMany(

@@ -2,7 +2,6 @@ package io.delayline.ops.recovery.context;
 
 import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.fact.topic.GroupOffsets;
 import io.delayline.ops.source.Cluster;
 import io.delayline.ops.source.GroupCommit;
 import io.delayline.ops.source.PartitionRange;
@@ -10,59 +9,107 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Where intake continues after a recovery: at the group's commits, or where the recovery sets those
- * that have expired. Any thread may ask, but none while {@link #read} or {@link #raiseExpired}
- * runs.
+ * that have expired. Kafka cannot tell expired offsets from those that were never committed. Both
+ * count as expired until {@link #markUnread} says otherwise. Any thread may ask, but none while a
+ * method changes the offsets.
  */
 public final class RecoveryOffsets {
   private final Cluster cluster;
   private final Collection<String> topics;
   private final Instant damagedAt;
-  private final Set<String> heldTopics;
+  private final Map<String, FormerOffsets> former;
   private Map<SourcePartition, PartitionRange> ranges = Map.of();
   private Map<SourcePartition, GroupCommit> commits = Map.of();
 
   /** The offsets that the recovery sets. */
   private final Map<SourcePartition, Long> expired = new HashMap<>();
 
+  /** The partitions that the table shows to have unread records from before the damage. */
+  private final Set<SourcePartition> behind = new HashSet<>();
+
   /**
    * Reads nothing yet.
    *
    * @param damagedAt where expired offsets are set
-   * @param heldTopics the topics whose offsets have expired, even if the group has some in others
+   * @param former the topics without offsets in which the table shows that the group has had some
    */
   public RecoveryOffsets(
-      Cluster cluster, Collection<String> delayTopics, Instant damagedAt, Set<String> heldTopics) {
+      Cluster cluster,
+      Collection<String> delayTopics,
+      Instant damagedAt,
+      Map<String, FormerOffsets> former) {
     this.cluster = cluster;
     this.topics = delayTopics;
     this.damagedAt = damagedAt;
-    this.heldTopics = heldTopics;
+    this.former = former;
   }
 
   /** Reads the committed offsets and the end offsets, to which the other methods refer. */
   public void read() {
-    GroupOffsets group = GroupOffsets.read(cluster, topics);
-    ranges = group.ranges();
     commits = cluster.commits(); // Those of any topic can show that a replica has run.
+    List<PartitionRange> all = cluster.ranges(topics);
+    ranges = all.stream().collect(Collectors.toMap(PartitionRange::partition, range -> range));
     expired.clear();
-    ranges.values().stream()
-        .filter(range -> !group.commits().containsKey(range.partition()))
-        .filter(
-            range -> group.commits().isEmpty() || heldTopics.contains(range.partition().topic()))
-        .forEach(range -> expired.put(range.partition(), range.end()));
-    if (haveExpired()) {
-      // The end offsets were read first, so a record that is written meanwhile is not skipped.
-      cluster
-          .firstSince(List.copyOf(expired.keySet()), damagedAt)
-          .forEach(
-              (partition, first) -> expired.merge(partition, first.origin().offset(), Math::min));
+    behind.clear();
+    boolean hasOffsets = ranges.keySet().stream().anyMatch(commits::containsKey);
+    for (String topic : topics) {
+      Optional<FormerOffsets> known = Optional.ofNullable(former.get(topic));
+      List<PartitionRange> lacking =
+          all.stream()
+              .filter(range -> range.partition().topic().equals(topic))
+              .filter(range -> !commits.containsKey(range.partition()))
+              .toList();
+      if (lacking.stream().anyMatch(range -> range.end() > 0)
+          && (!hasOffsets || known.filter(it -> it.isHeldSince(damagedAt)).isPresent())) {
+        expire(lacking, known);
+      }
     }
+  }
+
+  private void expire(List<PartitionRange> ofOneTopic, Optional<FormerOffsets> known) {
+    Instant readUntil = known.map(it -> it.readUntil(damagedAt)).orElse(damagedAt);
+    for (PartitionRange range : ofOneTopic) {
+      SourcePartition partition = range.partition();
+      boolean isUnread =
+          known.filter(it -> it.hadNotBegun(partition.partition(), damagedAt)).isPresent();
+      expired.put(partition, isUnread ? range.begin() : range.end());
+      if (isUnread || readUntil.isBefore(damagedAt)) {
+        behind.add(partition);
+      }
+    }
+    // The end offsets were read first, so a record that is written meanwhile is not skipped.
+    cluster
+        .firstSince(ofOneTopic.stream().map(PartitionRange::partition).toList(), readUntil)
+        .forEach(
+            (partition, first) -> expired.merge(partition, first.origin().offset(), Math::min));
+  }
+
+  /** Returns the topics that count as expired, although the table knows of no offsets in them. */
+  public Set<String> presumedExpired() {
+    return expired.keySet().stream()
+        .map(SourcePartition::topic)
+        .filter(topic -> !former.containsKey(topic))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Leaves a topic without offsets, so that the replicas read it from its beginning. */
+  public void markUnread(String topic) {
+    expired.keySet().removeIf(partition -> partition.topic().equals(topic));
+  }
+
+  /** Whether the table shows that a partition has unread records from before the damage. */
+  public boolean isBehind(SourcePartition partition) {
+    return behind.contains(partition);
   }
 
   /** Whether the group has committed other offsets since {@link #read}. */

@@ -140,6 +140,7 @@ public final class RecoveryPlanner {
 
   private void checkTable(RecoverySurvey.Full full) {
     survey.topicSince().ifPresent(since -> checkRetention(full, since));
+    full.doubtAboutOffsets().ifPresent(warnings::add);
     if (full.offsetsExpired()) {
       warnings.add(
           "The offsets have expired, so they cannot show which records the replicas had read. If a"

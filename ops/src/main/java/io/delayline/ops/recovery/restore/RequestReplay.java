@@ -20,6 +20,7 @@ import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.series.IntervalPhase;
+import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.feature.requests.series.SeriesStopper;
 import io.delayline.feature.requests.series.SeriesStore;
@@ -160,13 +161,31 @@ public final class RequestReplay {
     for (IndexEntry entry :
         definitions.stream().sorted(Comparator.comparing(IndexEntry::order)).toList()) {
       if (inventory.indexEntries.add(entry.position())) {
-        requests
-            .delivered()
-            .ownDue(entry)
-            .or(() -> Optional.ofNullable(inventory.occurrences.get(entry.position())))
-            .ifPresentOrElse(due -> writeAsItIs(phase.inPhaseWith(entry, due)), () -> write(entry));
+        Optional<Instant> delivered = requests.delivered().ownDue(entry);
+        Instant waiting = inventory.occurrences.get(entry.position());
+        if (delivered.isPresent()) {
+          writeAsItIs(phase.inPhaseWith(entry, delivered.get()));
+        } else if (waiting != null) {
+          writeAsItIs(withDistantStart(phase.inPhaseWith(entry, waiting), waiting));
+        } else {
+          write(entry);
+        }
       }
     }
+  }
+
+  /**
+   * Starts a series at its waiting occurrence if that is not its next time. The definition then has
+   * inherited a distant start, from a record that Kafka may have deleted.
+   */
+  private IndexEntry withDistantStart(IndexEntry definition, Instant waiting) {
+    return Occurrence.recurrenceOf(definition)
+        .flatMap(times -> times.after(context.startedAt().plus(RecoveryContext.MARGIN)))
+        .filter(waiting::isAfter)
+        .map(_ ->
+            definition.withScheduled(
+                Optional.of(new MessageId(definition.key().delayId(), waiting))))
+        .orElse(definition);
   }
 
   /**

@@ -43,7 +43,7 @@ final class SeriesProgress {
       RecoveryContext context, Table table, TableInventory inventory, RequestSurvey requests) {
     this.context = context;
     this.index = table.stores().idIndex();
-    this.cancels = new CancelStatusQuery(table.stores().markerStore(), context.host()::newSleeper);
+    this.cancels = context.withdrawals(table).markers();
     this.inventory = inventory;
     this.requests = requests;
   }

@@ -1,9 +1,9 @@
 package io.delayline.ops.recovery.survey;
 
-import io.delayline.feature.requests.check.CancelStatusQuery;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexRange;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.feature.requests.series.SeriesStopper;
@@ -54,12 +54,11 @@ public record EndedSeries(RecoveryContext context, Table table) {
             context,
             PastResults.read(context, Optional.of(context.cutoff())),
             ended.stream().map(SeriesState::definition).toList());
-    var cancels = new CancelStatusQuery(table.stores().markerStore(), context.host()::newSleeper);
+    var cancels = context.withdrawals(table);
     return SeriesSurvey.describe(
         ended.stream()
             .filter(delivered::lacksClaimed)
-            .filter(state ->
-                !cancels.isCancelled(lastOccurrence(state), state.definition().position(), true))
+            .filter(state -> !cancels.hasCancel(lastOccurrence(state)))
             .map(SeriesState::definition),
         "The last occurrence of %d stopped or replaced series may have been in the lost queue, such"
             + " as that of %s. If it does not arrive, stop the replicas and run the command"
@@ -76,9 +75,11 @@ public record EndedSeries(RecoveryContext context, Table table) {
         : List.of();
   }
 
-  private static CancelKey lastOccurrence(SeriesState state) {
+  private static IndexedMessage lastOccurrence(SeriesState state) {
     IndexEntry definition = state.definition();
-    return new CancelKey(
-        definition.key().topic(), new MessageId(definition.key().delayId(), state.claimed()));
+    var subject =
+        new CancelKey(
+            definition.key().topic(), new MessageId(definition.key().delayId(), state.claimed()));
+    return new IndexedMessage(subject, definition.position(), true);
   }
 }

@@ -4,6 +4,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.recovery.context.RecoveryContext;
+import io.delayline.ops.recovery.context.RecoveryOffsets;
 import io.delayline.ops.recovery.context.SourceReader;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DecodedRecord;
@@ -22,6 +23,7 @@ final class ExpiredOffsets {
   private final RecoveryContext context;
   private final TableInventory inventory;
   private final PastResults results;
+  private final UnreadTopics unread;
   private final Map<SourcePartition, Findings> partitions = new ConcurrentHashMap<>();
 
   /**
@@ -53,11 +55,13 @@ final class ExpiredOffsets {
      * Returns the offset at which the partition resumes. A record whose due time has changed does
      * not prove that a replica has read that far. The offset therefore passes such a record only if
      * every invalid record before it is known to have a dead letter.
+     *
+     * @param isBehind whether it would also pass unread messages that the recovery does not restore
      */
-    synchronized long next() {
+    synchronized long next(boolean isBehind) {
       return Math.max(
           Math.min(afterHandled, firstWithoutDeadLetter),
-          Math.min(afterChanged, firstPerhapsWithout));
+          isBehind ? 0 : Math.min(afterChanged, firstPerhapsWithout));
     }
   }
 
@@ -68,13 +72,20 @@ final class ExpiredOffsets {
     this.context = context;
     this.inventory = inventory;
     this.results = results;
+    this.unread = new UnreadTopics(context, this::wasHandled);
   }
 
-  void raise() {
-    new SourceReader(context, _ -> true)
-        .readTopics("Looking for the last offsets", Optional.of(context.damagedAt()), this::visit);
-    partitions.forEach(
-        (partition, findings) -> context.offsets().raiseExpired(partition, findings.next()));
+  /**
+   * Returns a question for the operator, if nothing shows whether the replicas have read a topic.
+   */
+  Optional<String> settle() {
+    RecoveryOffsets offsets = context.offsets();
+    var reader = new SourceReader(context, _ -> true);
+    reader.readTopics(
+        "Looking for the last offsets", Optional.of(context.damagedAt()), this::visit);
+    partitions.forEach((partition, findings) ->
+        offsets.raiseExpired(partition, findings.next(offsets.isBehind(partition))));
+    return unread.apply(reader);
   }
 
   private void visit(SourceReader.TopicRecord record) {
@@ -83,6 +94,7 @@ final class ExpiredOffsets {
     Findings findings =
         partitions.computeIfAbsent(SourcePartition.of(source.origin()), _ -> new Findings());
     if (wasHandled(record)) {
+      unread.onHandled(source.origin().topic());
       findings.handled(offset);
     } else if (record.decoded() instanceof DecodedRecord.Rejected) {
       findings.invalid(offset, results.wasNeverDeadLetter(source));

@@ -98,7 +98,7 @@ final class OverdueMessageCheck {
         && !Occurrence.is(message);
   }
 
-  /** Takes a message that {@link #mayHaveWaited}, and keeps it without its content. */
+  /** Takes a message that was due before the cutoff, and keeps it without its content. */
   synchronized void add(DelayedMessage message) {
     Minute minute =
         samples.computeIfAbsent(message.due().truncatedTo(ChronoUnit.MINUTES), _ -> new Minute());
@@ -117,15 +117,29 @@ final class OverdueMessageCheck {
    */
   synchronized Optional<Instant> firstMissing(Predicate<DelayedMessage> isSafe) {
     Map<Group, List<DelayedMessage>> byGroup =
-        samples.values().stream()
-            .flatMap(minute -> minute.messages.stream())
-            .collect(groupingBy(Group::of, LinkedHashMap::new, toList()));
+        sampled().collect(groupingBy(Group::of, LinkedHashMap::new, toList()));
     return byGroup.values().stream()
         .flatMap(this::afterLastArrival)
         .filter(message -> targets.wasNeverDelivered(message) && !hasRequest(message))
         .filter(isSafe.negate())
         .map(DelayedMessage::due)
         .min(Comparator.naturalOrder());
+  }
+
+  /** Whether the targets have a sampled message. Reads them only as far back as is needed. */
+  synchronized boolean hasAnyArrived() {
+    return sampled()
+        .sorted(Comparator.comparing(DelayedMessage::due).reversed())
+        .anyMatch(targets::wasDeliveredBeforeCutoff);
+  }
+
+  /** Whether the targets prove that none of the sampled messages has arrived. */
+  synchronized boolean hasNoneArrived() {
+    return sampled().allMatch(targets::wasNeverDelivered);
+  }
+
+  private Stream<DelayedMessage> sampled() {
+    return samples.values().stream().flatMap(minute -> minute.messages.stream());
   }
 
   private Stream<DelayedMessage> afterLastArrival(List<DelayedMessage> ofOneGroup) {

@@ -96,6 +96,7 @@ public record RecoverySurvey(
       Optional<Instant> copyTime,
       boolean isTableLost,
       boolean offsetsExpired,
+      Optional<String> doubtAboutOffsets,
       long repeats,
       long requests,
       Duration readingTime)

@@ -10,6 +10,7 @@ import io.delayline.ops.source.table.Table;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
+import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -42,6 +43,7 @@ public final class SourceComparison {
   private final RepeatedDeliveries repeats;
 
   private Duration readingTime = Duration.ZERO;
+  private Optional<String> doubtAboutOffsets = Optional.empty();
 
   private SourceComparison(
       RecoveryContext context,
@@ -89,7 +91,7 @@ public final class SourceComparison {
 
   private void readTopics() {
     if (context.offsets().haveExpired()) {
-      new ExpiredOffsets(context, messages.inventory(), results).raise();
+      doubtAboutOffsets = new ExpiredOffsets(context, messages.inventory(), results).settle();
     }
     context.reader().readTopics(SEARCHING, Optional.empty(), this::onRecord);
     readingTime = Duration.between(context.startedAt(), context.now());
@@ -150,6 +152,15 @@ public final class SourceComparison {
     replayedCancels.cancelled(order).forEach(tally::markNotArriving);
   }
 
+  /** Throws a {@link ConfigurationException} if the operator has yet to pass --unverified. */
+  public void requireChoice() {
+    if (doubtAboutOffsets.isPresent() && context.options().unverified().isEmpty()) {
+      throw new ConfigurationException(
+          "The recovery cannot continue until you pass --unverified. " + doubtAboutOffsets.get());
+    }
+    messages.requireChoice();
+  }
+
   public MissingMessages messages() {
     return messages;
   }
@@ -181,6 +192,7 @@ public final class SourceComparison {
             copyTime(),
             table.isEmpty() || context.tableIsCopy(),
             context.offsets().haveExpired(),
+            doubtAboutOffsets,
             repeats.count(newCheckpoints),
             requests.lacking(),
             readingTime),

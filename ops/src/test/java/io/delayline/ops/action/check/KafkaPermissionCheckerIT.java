@@ -1,14 +1,12 @@
 package io.delayline.ops.action.check;
 
-import java.time.Duration;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.local.BrokerOptions;
 import io.delayline.local.KafkaBroker;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -47,13 +45,13 @@ class KafkaPermissionCheckerIT {
       assertThat(missing(broker)).isEmpty();
 
       admin
-                  .createAcls(
-                      List.of(
-                          allowOnly(AclOperation.WRITE, ResourceType.TOPIC, "delay"),
-                          allowOnly(AclOperation.READ, ResourceType.TOPIC, "dead"),
-                          allowOnly(AclOperation.DESCRIBE, ResourceType.GROUP, "group")))
-                  .all()
-              .get();
+          .createAcls(
+              List.of(
+                  allowOnly(AclOperation.WRITE, ResourceType.TOPIC, "delay"),
+                  allowOnly(AclOperation.READ, ResourceType.TOPIC, "dead"),
+                  allowOnly(AclOperation.DESCRIBE, ResourceType.GROUP, "group")))
+          .all()
+          .get();
 
       Awaitility.await()
           .untilAsserted(() ->

@@ -2,6 +2,7 @@ package io.delayline.ops.recovery.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.journal.JournalEntry.SavedOffsets;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
@@ -10,8 +11,12 @@ import io.delayline.ops.source.InMemoryCluster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecoveryOffsetsTest {
   private static final Instant DAMAGE = Instant.parse("2026-06-01T12:00:00Z");
@@ -57,6 +62,39 @@ class RecoveryOffsetsTest {
   }
 
   @Test
+  void aTopicThatWasHeldBeforeTheDamageStaysHeldBesideAnother() {
+    cluster.commit(Map.of(BILLING, 0L));
+
+    assertThat(read(Map.of("shop", stoppedBefore())).haveExpired()).isFalse();
+  }
+
+  @Test
+  void goesBackToTheStopOfTheGroupIfThatCameBeforeTheDamage() {
+    RecoveryOffsets offsets = read(Map.of("shop", stoppedBefore()));
+
+    assertThat(shop).noneMatch(offsets::isSettled);
+    assertThat(List.of(SHOP, BILLING)).map(offsets::isBehind).containsExactly(true, false);
+    assertThat(offsets.presumedExpired()).containsExactly("billing");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 60, false", "0, 60, true", "1, 3600, true"})
+  void aPartitionIsUnreadIfARecentCopyOfTheOffsetsLacksIt(int saved, int age, boolean isSettled) {
+    var copy =
+        new SavedOffsets(
+            DAMAGE.minusSeconds(age), "log", Map.of(saved, new SavedOffsets.Commit(1, "")));
+
+    RecoveryOffsets offsets =
+        read(Map.of("shop", new FormerOffsets(Optional.empty(), Optional.of(copy))));
+
+    assertThat(offsets.isSettled(shop.getFirst())).isEqualTo(isSettled);
+  }
+
+  private static FormerOffsets stoppedBefore() {
+    return new FormerOffsets(Optional.of(DAMAGE.minusSeconds(1)), Optional.empty());
+  }
+
+  @Test
   void noticesACommitInAnyTopic() {
     RecoveryOffsets offsets = read(Set.of());
     assertThat(offsets.haveMoved()).isFalse();
@@ -67,7 +105,12 @@ class RecoveryOffsetsTest {
   }
 
   private RecoveryOffsets read(Set<String> held) {
-    var offsets = new RecoveryOffsets(cluster, List.of("shop", "billing"), DAMAGE, held);
+    var former = new FormerOffsets(Optional.of(DAMAGE), Optional.empty());
+    return read(held.stream().collect(Collectors.toMap(topic -> topic, _ -> former)));
+  }
+
+  private RecoveryOffsets read(Map<String, FormerOffsets> former) {
+    var offsets = new RecoveryOffsets(cluster, List.of("shop", "billing"), DAMAGE, former);
     offsets.read();
     return offsets;
   }

@@ -24,7 +24,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The cutoff is at noon. */
@@ -99,7 +98,7 @@ class OverdueMessageCheckTest {
         Optional.empty(),
         false,
         cluster,
-        new RecoveryOffsets(cluster, List.of("delay"), damagedAt, Set.of()),
+        new RecoveryOffsets(cluster, List.of("delay"), damagedAt, Map.of()),
         new FakeObjectStore(),
         () -> {
           throw new UnsupportedOperationException();

@@ -8,6 +8,7 @@ import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.resilience.CallRetrier;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +78,12 @@ public final class SqsQueueOwners implements QueueOwners {
   public Optional<Instant> createdAt(String queue) {
     return attributes(queue, List.of(QueueAttributeName.CREATED_TIMESTAMP))
         .map(attributes -> attributes.get(QueueAttributeName.CREATED_TIMESTAMP))
-        .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds)));
+        .map(SqsQueueOwners::parseTime);
+  }
+
+  /** SQS gives whole seconds, but moto adds a fraction. */
+  static Instant parseTime(String seconds) {
+    return Instant.ofEpochSecond(new BigDecimal(seconds).longValue());
   }
 
   private Optional<Map<QueueAttributeName, String>> attributes(
