@@ -654,7 +654,7 @@ components:
       properties:
         state:
           type: string
-          enum: [PLANNED, PARKED, QUEUED, HELD, DELIVERED, CANCELLED, MOVED, PURGED, REJECTED, NOT_FOUND]
+          enum: [PLANNED, PARKED, QUEUED, HELD, DELIVERED, CANCELLED, MOVED, PURGED, REJECTED, NOT_FOUND, UNKNOWN]
         topic: { type: [string, 'null'] }
         id: { type: [string, 'null'] }
         due: { type: [string, 'null'], format: date-time }
@@ -668,6 +668,9 @@ components:
         promotesAfter: { type: string, format: date-time }
         promotionOverdue: { type: boolean }
         slice: { type: [string, 'null'], description: The object and byte range in the S3 tier. }
+        inferred: { type: boolean, description: The rows of a burst were not read. The message may be in another row or in S3. }
+        deletedFrom: { type: string, description: The delivery is inferred. This target has deleted records of its time. }
+        unread: { type: string, description: The source that could not be searched. }
         inferredFrom: { type: string }
         overdue: { type: boolean }
         waitsForCancels:

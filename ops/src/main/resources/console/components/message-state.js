@@ -19,7 +19,7 @@ export const STATES = {
     meaning: 'The message was found nowhere else, so it is presumed to wait in SQS, which cannot be searched.',
   },
   HELD: { tone: 'accent', label: 'Held', meaning: 'A replica holds the message in memory until it is due.' },
-  DELIVERED: { tone: 'good', label: 'Delivered', meaning: 'The target topic has the message.' },
+  DELIVERED: { tone: 'good', label: 'Delivered', meaning: 'The message was written to its target topic.' },
   CANCELLED: {
     tone: 'neutral',
     label: 'Cancelled',
@@ -33,6 +33,7 @@ export const STATES = {
   },
   REJECTED: { tone: 'critical', label: 'Rejected', meaning: 'The record went to the dead-letter topic.' },
   NOT_FOUND: { tone: 'neutral', label: 'Not found', meaning: 'No stage has the message.' },
+  UNKNOWN: { tone: 'neutral', label: 'Unknown', meaning: 'The message is due, but its outcome could not be read.' },
 };
 
 /** @param {Api['MessageStatus']} status */
@@ -60,6 +61,8 @@ export function evidenceFacts({ evidence }) {
     ['State there', movedState && sentenceCase(movedState)],
     ['Stored in', slice && userText(slice)],
     ['Promoted after', promotesAfter && time(promotesAfter)],
+    ['Inferred', evidence.inferred && 'From the id index, because many messages are due at that time'],
+    ['Presumed', evidence.deletedFrom && 'The target topic no longer has all records of that time'],
     ['Replica', replica],
     ['Purge', evidence.purge && userText(evidence.purge)],
     ['Waiting', missingTopic && userText(`Topic ${missingTopic} does not exist`)],

@@ -335,6 +335,37 @@ class ChangeCommandsIT {
     assertThat(cli.run(0, "cancel " + message + to)).contains("CANCELLED");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void findsAMoveThatWasWrittenTwice(boolean byId) {
+    String id = "repeated-" + byId;
+    Instant due = send(indexed, id, Duration.ofDays(70), new byte[0]);
+    Instant to = due.plus(Duration.ofDays(1));
+    var records = new DelayedRecordFactory(site.delayTopic());
+    var record = new ProducerRecord<>(indexed, KEY, new byte[0]);
+    Schedule schedule = Schedule.at(to).withId(id);
+    String last = "";
+    try (var producer = site.kafka().producer(Map.of())) {
+      for (int i = 0; i < 2; i++) {
+        var sent =
+            producer.send(
+                byId
+                    ? records.reschedule(record, schedule)
+                    : records.reschedule(record, schedule, due));
+        producer.flush();
+        last =
+            "written to %s-%d-%d "
+                .formatted(
+                    site.delayTopic(), sent.resultNow().partition(), sent.resultNow().offset());
+      }
+    }
+
+    await("find " + indexed + " --id " + id, last);
+    assertThat(await("find " + indexed + " --id " + id, "that message is PARKED"))
+        .containsOnlyOnce("MOVED to")
+        .doesNotContain("CANCELLED");
+  }
+
   @Test
   void saysHowAMoveChangesTheTimeAndDeliversAtOnceOnlyOnRequest() {
     send(indexed, "typed", Duration.ofDays(50), new byte[0]);

@@ -2,6 +2,8 @@ package io.delayline.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.kafka.OperatorClients;
+import io.delayline.codec.SampleMessages;
 import io.delayline.local.Ports;
 import io.delayline.local.drill.KafkaClients;
 import io.delayline.model.SourcePartition;
@@ -19,7 +21,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
@@ -74,6 +78,28 @@ class KafkaClusterIT extends ClusterContract {
       }
       assertThat(bootstrap.connections()).isEqualTo(2);
     }
+  }
+
+  @Test
+  void limitsTheFetchesOfAnOpenConsumerAndStillScansLargerBatches() {
+    String topic = "fetches-" + UUID.randomUUID();
+    cluster.create(new TopicSpec(topic, 2), Map.of());
+    byte[] value = SampleMessages.random(new Random(1), 100_000);
+    cluster.produce(
+        IntStream.range(0, 40)
+            .mapToObj(i -> new ProducerRecord<>(topic, i % 2, new byte[1], value))
+            .toList());
+
+    try (var consumer = OperatorClients.consumer(cluster.settings())) {
+      consumer.assign(List.of(new TopicPartition(topic, 0), new TopicPartition(topic, 1)));
+      consumer.seekToBeginning(consumer.assignment());
+      OperatorClients.limitFetches(consumer, cluster.settings(), 64 << 10);
+
+      assertThat(consumer.poll(Duration.ofMinutes(1)).count()).isOne();
+    }
+    List<SourceRecord> records = new ArrayList<>();
+    cluster.forEach(Scan.of(topic), records::add);
+    assertThat(records).hasSize(40);
   }
 
   @Override

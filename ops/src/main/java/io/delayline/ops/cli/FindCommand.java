@@ -74,9 +74,9 @@ public final class FindCommand implements Callable<Integer> {
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Start of the --history scan, and of a search outside the id index: "
-              + "2026-01-01T00:00:00Z, or 2h for two hours ago. Default: when the message was "
-              + "written if known, otherwise the beginning of the topic.")
+          "Start of the --history scan, and of a full search for short delays, duplicates and dead"
+              + " letters: 2026-01-01T00:00:00Z, or 2h for two hours ago. Default: when the message"
+              + " was written if known, otherwise the beginning of the topic.")
   private @Nullable String since;
 
   @Option(names = "--payload", description = "Also show the key, value and headers.")

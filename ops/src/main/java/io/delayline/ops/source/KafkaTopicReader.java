@@ -2,6 +2,7 @@ package io.delayline.ops.source;
 
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.adapter.kafka.consumer.ConsumerRecordMapper;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
@@ -40,6 +41,14 @@ final class KafkaTopicReader implements TopicReader {
   private static final long MAX_FETCHED_BYTES = 8 << 20;
 
   private static final int RECORD_OVERHEAD_BYTES = 500;
+
+  /**
+   * A consumer always fetches one response ahead, which is wasted when a reading ends. A fetch
+   * therefore starts at this size, and grows to a share of what has been read.
+   */
+  private static final int MIN_FETCH_BYTES = 64 << 10;
+
+  private static final int FETCH_SHARE = 4;
 
   private record Offsets(long begin, long end) {}
 
@@ -93,8 +102,15 @@ final class KafkaTopicReader implements TopicReader {
   }
 
   private boolean scan(String topic, Scan scan, Predicate<SourceRecord> visitor) {
-    List<TopicPartition> partitions = partitions(topic);
-    Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+    List<TopicPartition> partitions =
+        partitions(topic).stream()
+            .filter(each -> scan.endOf(KafkaCluster.partitionOf(each)) > 0)
+            .toList();
+    if (partitions.isEmpty()) {
+      return true;
+    }
+    Map<TopicPartition, Long> ends = new HashMap<>(consumer.endOffsets(partitions));
+    ends.replaceAll((each, end) -> Math.min(end, scan.endOf(KafkaCluster.partitionOf(each))));
     assign(partitions);
     consumer.seekToBeginning(partitions);
     scan.since().ifPresent(time -> seek(time, ends));
@@ -232,16 +248,21 @@ final class KafkaTopicReader implements TopicReader {
       java.util.function.Consumer<ConsumerRecords<byte[], byte[]>> batches) {
     Deadline idle = Deadline.after(idleTimeout);
     Deadline deadline = null;
+    long bytes = 0;
     while (pauseFinished(ends) < ends.size()) {
       if (deadline != null && deadline.hasPassed()) {
         return false;
       }
+      OperatorClients.limitFetches(
+          consumer, settings, Math.max(MIN_FETCH_BYTES, (bytes + fetchedBytes) / FETCH_SHARE));
       ConsumerRecords<byte[], byte[]> batch = consumer.poll(POLL_TIMEOUT);
       batches.accept(batch);
       for (ConsumerRecord<byte[], byte[]> record : batch) {
         deadline = deadline == null ? Deadline.after(timeLimit) : deadline;
         long end = ends.getOrDefault(new TopicPartition(topic, record.partition()), 0L);
-        if (record.offset() < end && !visitor.test(ConsumerRecordMapper.of(record))) {
+        SourceRecord source = ConsumerRecordMapper.of(record);
+        bytes += source.size();
+        if (record.offset() < end && !visitor.test(source)) {
           return false;
         }
         idle = Deadline.after(idleTimeout); // after the visitor, which may block

@@ -96,6 +96,15 @@ public abstract class ClusterContract {
   }
 
   @Test
+  void scansOnlyThePartitionsThatHaveAnEnd() {
+    Scan scan = Scan.of(topic).from(Map.of(first, 2L)).until(Map.of(first, 3L));
+
+    try (TopicReader reader = cluster().reader()) {
+      assertThat(visited(reader, scan, true)).containsExactly("0-2");
+    }
+  }
+
+  @Test
   void readsOneRecordOnlyIfItExists() {
     deleteBefore(first, 1);
 

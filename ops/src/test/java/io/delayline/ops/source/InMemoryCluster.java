@@ -404,7 +404,7 @@ public final class InMemoryCluster implements Cluster {
       boolean hasAll = true;
       for (SourcePartition partition : partitions(topic).toList()) {
         Log log = log(partition);
-        long last = end.applyAsLong(log);
+        long last = Math.min(end.applyAsLong(log), scan.endOf(partition));
         long byTime =
             scan.since()
                 .map(time ->

@@ -7,6 +7,8 @@ import io.delayline.model.SourceRecord;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
@@ -61,6 +63,16 @@ public final class OperatorClients {
     Consumer<byte[], byte[]> consumer = new KafkaClientFactory(settings).uncommittedToolConsumer();
     ClassicConsumerInternals.install(consumer, KafkaSettings.maxToolRecordBytes());
     return consumer;
+  }
+
+  /** Limits a consumer's next fetches, never to more than its settings allow. */
+  public static void limitFetches(
+      Consumer<byte[], byte[]> consumer, KafkaSettings settings, long bytes) {
+    if (consumer instanceof KafkaConsumer) {
+      Object configured = settings.forToolConsumer().get(ConsumerConfig.FETCH_MAX_BYTES_CONFIG);
+      ClassicConsumerInternals.setFetchMaxBytes(
+          consumer, (int) Math.min(bytes, Long.parseLong(String.valueOf(configured))));
+    }
   }
 
   /** Creates a non-transactional producer that never creates topics. */

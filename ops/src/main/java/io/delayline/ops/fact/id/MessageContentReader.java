@@ -12,6 +12,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.fact.stored.StoredMessages;
 import io.delayline.order.RecordPosition;
+import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -22,18 +23,30 @@ public record MessageContentReader(IdStateReader ids) {
   private static final Duration SEARCH_TIME = Duration.ofSeconds(5);
   private static final Duration SLICE_TIME = Duration.ofMinutes(1);
 
-  /** Returns the message with its key, value and headers; empty if only SQS still has them. */
+  /**
+   * Returns the message with its key, value and headers; empty if only SQS still has them. It asks
+   * the delay topic first, because the table must be searched among all rows of the due second.
+   */
   public Optional<DelayedMessage> read(IndexedMessage message) {
-    RecordPosition position = message.position();
     try {
-      return fromTable(
-              message.subject().topic(), message.subject().id(), Optional.of(position.origin()))
-          .filter(found -> RecordPosition.of(found.source()).equals(position))
-          .flatMap(this::loadChunks)
-          .or(() -> ids.records().reread(position));
-    } catch (ServiceUnavailableException e) {
-      return Optional.of(ids.records().reread(position).orElseThrow(() -> e));
+      Optional<DelayedMessage> record = ids.records().reread(message.position());
+      if (record.isPresent()) {
+        // The settings that gave the record its due time may have changed.
+        return record.map(
+            each -> new DelayedMessage(each.source(), each.target(), message.subject().id()));
+      }
+    } catch (ConfigurationException | ServiceUnavailableException e) {
+      return Optional.of(stored(message).orElseThrow(() -> e));
     }
+    return stored(message);
+  }
+
+  private Optional<DelayedMessage> stored(IndexedMessage message) {
+    RecordPosition position = message.position();
+    return fromTable(
+            message.subject().topic(), message.subject().id(), Optional.of(position.origin()))
+        .filter(found -> RecordPosition.of(found.source()).equals(position))
+        .flatMap(this::loadChunks);
   }
 
   /**

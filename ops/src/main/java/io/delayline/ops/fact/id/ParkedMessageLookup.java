@@ -1,5 +1,6 @@
 package io.delayline.ops.fact.id;
 
+import io.delayline.feature.backlog.BacklogStore;
 import io.delayline.feature.requests.check.CancelStatusQuery;
 import io.delayline.feature.tier.SliceSchedule;
 import io.delayline.model.DelayedMessage;
@@ -37,8 +38,13 @@ public record ParkedMessageLookup(
     StoredMessages rows,
     Optional<SliceSearch> slices,
     CheckpointStore checkpoints,
+    BacklogStore backlog,
     Withdrawals withdrawals,
     Optional<RecordOrigin> origin) {
+  /** The number of messages in a minute, and in one row, that indicates a burst. */
+  private static final int CROWDED_MINUTE = 1_000;
+
+  private static final int CROWDED_ROW = 20;
 
   public static ParkedMessageLookup of(
       IdStateReader ids, Optional<RecordOrigin> origin, Duration sliceTime) {
@@ -51,6 +57,7 @@ public record ParkedMessageLookup(
             .bucket()
             .map(_ -> new SliceSearch(new SliceLocator(rows, schedule), sliceTime)),
         ids.table().checkpoints(),
+        ids.table().stores().backlog(),
         ids.withdrawals(),
         origin);
   }
@@ -61,13 +68,15 @@ public record ParkedMessageLookup(
    * @param isPromoted whether the row was already sent to the delay queue and awaits deletion
    * @param queuedWith the second whose promotion leaves the message in the delay queue
    * @param slice null if the message is in the row itself
+   * @param isAssumed whether no row was read, so that the message may also be in a slice
    */
   public record MatchingRow(
       RowPartitionKey key,
       DelayedMessage message,
       boolean isPromoted,
       Instant queuedWith,
-      @Nullable ObjectRange slice) {}
+      @Nullable ObjectRange slice,
+      boolean isAssumed) {}
 
   /**
    * The table's state for a message, which may have been produced several times.
@@ -93,6 +102,61 @@ public record ParkedMessageLookup(
   public long queuedBefore() {
     long frontier = CheckpointSnapshot.frontier(checkpoints).map(Frontier::second).orElse(0L);
     return slices.map(search -> search.locator().queuedBefore(frontier)).orElse(frontier);
+  }
+
+  /** Returns whether every shard has promoted the rows of this due time. */
+  public boolean hasPromoted(Instant due) {
+    return CheckpointSnapshot.frontier(checkpoints)
+        .map(frontier -> CheckpointSnapshot.read(frontier, checkpoints))
+        .filter(all -> all.cursors().size() >= all.frontier().shards())
+        .filter(all ->
+            all.cursors().values().stream().allMatch(each -> each.second() > due.getEpochSecond()))
+        .isPresent();
+  }
+
+  /**
+   * Returns whether so many messages are due with this one that {@link #find} is expensive. A row's
+   * key does not say which messages it has. The backlog counts lag, so this also looks at one row.
+   */
+  public boolean isCrowded(String target, MessageId id) {
+    long due = id.due().getEpochSecond();
+    return backlog.read(due, due).stream()
+            .anyMatch(minute ->
+                minute.start() == due - Math.floorMod(due, 60)
+                    && minute.records() >= CROWDED_MINUTE)
+        || rows.store().readFirst(keyOf(target, id)).rows().stream()
+            .anyMatch(row ->
+                StoredMessages.reference(row).isEmpty()
+                    && rows.messages(row).size() >= CROWDED_ROW);
+  }
+
+  /** Returns the state of a message that is known to have no row that awaits promotion. */
+  public ParkedState withoutRow(String target, MessageId id) {
+    return stateOf(Optional.empty(), target, id);
+  }
+
+  /** Returns the state of a message that was accepted, and is neither cancelled nor promoted. */
+  public ParkedState assumeParked(DelayedMessage message) {
+    String target = message.target().topic();
+    RowPartitionKey key = keyOf(target, message.id());
+    return stateOf(
+        Optional.of(new MatchingRow(key, message, false, key.start(), null, true)),
+        target,
+        message.id());
+  }
+
+  private ParkedState stateOf(Optional<MatchingRow> row, String target, MessageId id) {
+    return new ParkedState(
+        row,
+        withdrawals.markers().latestCancel(target, id),
+        Optional.empty(),
+        Set.of(),
+        Optional.empty());
+  }
+
+  private RowPartitionKey keyOf(String target, MessageId id) {
+    return RowPartitionKey.of(
+        target, id, CheckpointSnapshot.frontier(checkpoints).map(Frontier::shards).orElse(1));
   }
 
   /**
@@ -164,7 +228,7 @@ public record ParkedMessageLookup(
             matching(rows.messages(row), target, id)
                 .map(message ->
                     new MatchingRow(
-                        key, message, isPromoted(key, row.sortKey()), key.start(), null)));
+                        key, message, isPromoted(key, row.sortKey()), key.start(), null, false)));
   }
 
   private Stream<MatchingRow> findInSlice(
@@ -180,7 +244,8 @@ public record ParkedMessageLookup(
                 message,
                 isPromoted(row.key(), row.sortKey()),
                 window,
-                row.slice().range()));
+                row.slice().range(),
+                false));
   }
 
   private Stream<DelayedMessage> matching(

@@ -7,12 +7,10 @@ import io.delayline.ops.source.Cluster;
 import io.delayline.ops.source.Scan;
 import io.delayline.ops.source.TopicReader;
 import io.delayline.runtime.ConfigurationException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -20,14 +18,6 @@ import java.util.function.Supplier;
  * lack the permissions for a target, so a failure is a {@link Coverage}. Thread-safe.
  */
 public record Outputs(Cluster cluster, InstantSource wall) {
-  /** Visits a topic's outputs since a time, until the limit passes or the visitor returns false. */
-  public Coverage search(String topic, Instant since, Duration limit, Predicate<Output> visitor) {
-    Scan scan = Scan.of(topic).since(since).within(limit);
-    return attempt(
-        topic,
-        () -> new Coverage.Scanned(cluster.scan(scan, record -> visitor.test(new Output(record)))));
-  }
-
   /** Like {@link #readAll}, for a caller that asks for the retention even if the reading fails. */
   public Coverage scan(String topic, Optional<Instant> since, Consumer<Output> visitor) {
     Scan scan = Scan.of(topic).since(since);

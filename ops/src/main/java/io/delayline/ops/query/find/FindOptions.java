@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param content whether to reread an indexed message from its delay topic if it is not parked
  * @param payload whether to return keys, values and the values of user headers
- * @param since the start of the history; null for when the message was written
+ * @param since the start of the history; null for when the message was written. With it, the target
+ *     and the dead letters are read to their end.
  * @param scanTime the time limit for reading each Kafka topic
  */
 public record FindOptions(

@@ -16,17 +16,21 @@ import io.delayline.ops.query.find.MessageSearchEvidence.Absent;
 import io.delayline.ops.query.find.MessageSearchEvidence.DeadLettered;
 import io.delayline.ops.query.find.MessageSearchEvidence.InTarget;
 import io.delayline.ops.query.find.MessageStateRule.Verdict;
+import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,7 +56,7 @@ final class FindReport {
 
   private final IdFacts id;
   private final Map<MessageFacts, Verdict> verdicts = new ConcurrentHashMap<>();
-  private final Set<MessageFacts> shown = new HashSet<>();
+  private final Set<MessageFacts> shown = new LinkedHashSet<>();
   private final List<Entry> entries = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
 
@@ -149,21 +153,46 @@ final class FindReport {
     boolean isAlone = entries.isEmpty();
     if (isAlone || mayArrive()) {
       Set<String> origins = id.origins();
-      id.deadLetters()
-          .ifPresent(listing ->
-              listing.all().reversed().stream()
-                  .filter(letter ->
-                      isOwn(letter) && !origins.contains(letter.origin()) && !isShown(letter))
-                  .filter(letter ->
-                      !letter.record().isCancel() && (isAlone || !letter.record().isRequest()))
-                  .limit(IdFacts.MAX_MESSAGES)
-                  .forEach(letter ->
-                      insert(
-                          new Entry(
-                              withoutDue(DeadLettered.of(letter, listing)),
-                              Optional.of(letter.time())))));
+      Predicate<DeadLetterMetadata> isListed =
+          letter ->
+              isOwn(letter)
+                  && !origins.contains(letter.origin())
+                  && !isShown(letter)
+                  && !letter.record().isCancel()
+                  && (isAlone || !letter.record().isRequest());
+      if (isAlone) {
+        id.deadLetters().seek(List.of(DeadLetterSearch.NEWEST), isListed);
+      }
+      DeadLetterListing listing = nearbyDeadLetters();
+      listing.all().reversed().stream()
+          .filter(isListed)
+          .limit(IdFacts.MAX_MESSAGES)
+          .forEach(letter ->
+              insert(
+                  new Entry(
+                      withoutDue(DeadLettered.of(letter, listing)), Optional.of(letter.time()))));
     }
     return this;
+  }
+
+  /** The id's other records are most likely rejected when its latest message is written or due. */
+  private DeadLetterListing nearbyDeadLetters() {
+    id.deadLetters()
+        .sample(
+            shown.stream()
+                .max(
+                    Comparator.comparing(each ->
+                        each.message
+                            .map(found -> found.position().timestamp())
+                            .orElse(Instant.MIN)))
+                .stream()
+                .flatMap(each ->
+                    Stream.concat(
+                        each.position().map(RecordPosition::timestamp).stream(),
+                        Stream.of(each.id.due())))
+                .filter(id.now::isAfter)
+                .toList());
+    return id.deadLetters().listing();
   }
 
   private List<MessageFacts> otherDeliveries() {
@@ -173,9 +202,7 @@ final class FindReport {
                 shown.stream().map(each -> each.id))
             .map(IdSelector::toSecond)
             .collect(Collectors.toCollection(HashSet::new));
-    return id.deliveries().stream()
-        .flatMap(found -> found.all().reversed().stream())
-        .map(KafkaFacts.Delivery::id)
+    return id.deliveries.messages().stream()
         .filter(each -> known.add(IdSelector.toSecond(each)))
         .limit(IdFacts.MAX_MESSAGES)
         .map(id::of)
@@ -216,9 +243,9 @@ final class FindReport {
   FindReport orAbsent(List<String> checked) {
     if (entries.isEmpty()) {
       List<String> all = new ArrayList<>(checked);
-      id.deadLetters()
-          .filter(DeadLetterListing::complete)
-          .ifPresent(_ -> all.add(MessageStatusText.DEAD_LETTERS));
+      if (id.deadLetters().hasReadAll()) {
+        all.add(MessageStatusText.DEAD_LETTERS);
+      }
       entries.add(
           new Entry(
               withoutDue(new Absent(all, false, !id.likelyMistakes().isEmpty())),
@@ -245,7 +272,16 @@ final class FindReport {
       warnings.add(MessageStatusText.missingBeforeDue(id.key.topic()));
     }
     if (mayArrive()) {
-      id.deadLetters().ifPresent(this::noteDeadLetters);
+      noteDeadLetters(nearbyDeadLetters());
+    }
+    if (id.deliveries.isPartial()) {
+      notes.add(
+          MessageStatusText.partlyRead(id.deliveries.source(), "further deliveries of the id"));
+    }
+    if (mayArrive() && id.deadLetters().isPartial()) {
+      notes.add(
+          MessageStatusText.partlyRead(
+              MessageStatusText.DEAD_LETTERS, "further dead letters of the id"));
     }
     warnings.addAll(id.kafka.warnings());
     warnings.addAll(notes);
@@ -275,6 +311,10 @@ final class FindReport {
     Map<List<?>, MessageStatus> distinct = new LinkedHashMap<>();
     for (Entry entry : entries) {
       MessageStatus status = entry.status();
+      if (isReplacedByItsCopy(status)) {
+        notes.add(MessageStatusText.replacedByCopy(status));
+        continue;
+      }
       var record = status.state() == MessageState.PARKED ? status.message() : null;
       if (distinct.putIfAbsent(
                   Arrays.asList(status.id(), status.due(), status.evidence(), record), status)
@@ -284,6 +324,22 @@ final class FindReport {
       }
     }
     return List.copyOf(distinct.values());
+  }
+
+  /** A replacement that was written twice has replaced itself, which is no move to show. */
+  private boolean isReplacedByItsCopy(MessageStatus status) {
+    return movesNowhere(status)
+        && entries.stream()
+            .map(Entry::status)
+            .anyMatch(other ->
+                !movesNowhere(other)
+                    && Objects.equals(other.id(), status.id())
+                    && Objects.equals(other.due(), status.due()));
+  }
+
+  private static boolean movesNowhere(MessageStatus status) {
+    return status.evidence() instanceof MessageSearchEvidence.Moved moved
+        && moved.movedTo().equals(status.due());
   }
 
   /** Names the resent dead letters, the rejected requests, and the end of the retries. */

@@ -3,24 +3,16 @@ package io.delayline.ops.query.find;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.DelayedMessage;
-import io.delayline.model.DerivedIds;
-import io.delayline.model.Header;
-import io.delayline.model.HeaderNames;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Lazy;
 import io.delayline.ops.base.terminal.TerminalText;
-import io.delayline.ops.fact.deadletter.DeadLetterListing;
-import io.delayline.ops.fact.id.IdSelector;
 import io.delayline.ops.fact.id.IdState;
 import io.delayline.ops.fact.id.TypingMistakes;
 import io.delayline.ops.fact.withdrawal.KnownPurges;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
-import io.delayline.ops.query.find.KafkaFacts.Deliveries;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,16 +37,14 @@ final class IdFacts {
   final KafkaFacts kafka;
   final IdState state;
   final Instant now;
+  final DeliverySearch deliveries;
 
   /** The target and the application's id, which a retry shares with its original. */
   final IndexKey key;
 
   private final Map<Identity, MessageFacts> messages = new ConcurrentHashMap<>();
   private final Supplier<List<MessageFacts>> latest = new Lazy<>(this::readLatest);
-  private final Supplier<Optional<Instant>> firstDue = new Lazy<>(this::readFirstDue);
-  private final Supplier<Optional<Deliveries>> deliveries = new Lazy<>(this::readDeliveries);
-  private final Supplier<Optional<DeadLetterListing>> deadLetters =
-      new Lazy<>(this::readDeadLetters);
+  private final Supplier<DeadLetterSearch> deadLetters = new Lazy<>(this::newDeadLetterSearch);
   private final Supplier<Optional<Long>> watermark = new Lazy<>(this::readWatermark);
 
   IdFacts(FindSources sources, FindOptions options, KafkaFacts kafka, IdState state, IndexKey key) {
@@ -63,6 +53,7 @@ final class IdFacts {
     this.kafka = kafka;
     this.state = state;
     this.key = key;
+    this.deliveries = new DeliverySearch(kafka, key);
     this.now = sources.ids().wall().instant();
   }
 
@@ -111,59 +102,17 @@ final class IdFacts {
         .toList();
   }
 
-  /** Returns where one scan of the target can start for all messages that are shown. */
-  private Optional<Instant> readFirstDue() {
-    return state.selector().due() != null
-        ? Optional.empty()
-        : latest().stream()
-            .limit(MAX_MESSAGES)
-            .filter(message -> !message.isCancelled())
-            .map(message -> message.id.due())
-            .min(Comparator.naturalOrder());
-  }
-
-  /** Returns the deliveries of the id and of its retries since the first message that is shown. */
-  Optional<Deliveries> deliveries() {
-    return deliveries.get();
-  }
-
-  private Optional<Deliveries> readDeliveries() {
-    return firstDue.get().flatMap(due -> kafka.deliveries(due, this::isOwn));
-  }
-
-  /**
-   * Only a retry has an attempt number, so an id that looks like that of a retry does not count.
-   */
-  private boolean isOwn(MessageId id, SourceRecord delivered) {
-    return id.delayId().equals(key.delayId())
-        || (DerivedIds.parseRetryId(id.delayId())
-                .filter(retry -> retry.application().equals(key.id()))
-                .isPresent()
-            && Header.lastText(delivered.headers(), HeaderNames.DELAYED_ATTEMPT).isPresent());
-  }
-
-  /** Scans the target for this message alone if the id's scan cannot have reached it. */
-  Optional<Deliveries> deliveriesOf(MessageId id) {
-    Optional<Deliveries> shared =
-        firstDue.get().filter(first -> !first.isAfter(id.due())).flatMap(_ -> deliveries());
-    boolean isFirst = firstDue.get().equals(Optional.of(id.due()));
-    return isFirst
-            || shared.filter(found -> found.isComplete() || !found.of(id).isEmpty()).isPresent()
-        ? shared
-        : kafka.deliveries(id.due(), (found, _) -> IdSelector.isSameSecond(found, id));
-  }
-
-  /** Returns the dead letters with this id, whatever their target is. */
-  Optional<DeadLetterListing> deadLetters() {
+  /** Returns the search for the dead letters with this id, whatever their target is. */
+  DeadLetterSearch deadLetters() {
     return deadLetters.get();
   }
 
-  private Optional<DeadLetterListing> readDeadLetters() {
+  private DeadLetterSearch newDeadLetterSearch() {
     List<String> ids =
         Stream.of(key.delayId(), state.selector().delayId()).map(TerminalText::line).toList();
     Set<String> origins = origins();
-    return kafka.deadLetters(
-        letter -> ids.contains(letter.id()) || origins.contains(letter.origin()));
+    return new DeadLetterSearch(
+        kafka, letter -> ids.contains(letter.id()) || origins.contains(letter.origin()));
   }
 
   /** Returns the positions of the records that are known so far. */

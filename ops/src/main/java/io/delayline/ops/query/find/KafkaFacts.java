@@ -7,32 +7,23 @@ import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Lazy;
-import io.delayline.ops.fact.deadletter.DeadLetterListing;
-import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.ops.fact.id.IdRecords;
 import io.delayline.ops.fact.id.IdSelector;
 import io.delayline.ops.fact.id.TypingMistakes;
-import io.delayline.ops.fact.output.Coverage;
-import io.delayline.ops.fact.output.Output;
 import io.delayline.ops.fact.topic.PurgeRange;
-import io.delayline.ops.query.find.MessageSearchEvidence.TargetRecord;
 import io.delayline.ops.source.Scan;
 import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -41,23 +32,10 @@ import java.util.function.UnaryOperator;
  * result and a warning, so that the search goes on. Thread-safe.
  */
 final class KafkaFacts {
-  private static final int MAX_DELIVERIES = 1_000;
+
   private static final int NEWEST_OFFSETS = 10_000;
   private static final Duration NEWEST_TIME = Duration.ofSeconds(2);
   private static final Duration GROUP_TIMEOUT = Duration.ofSeconds(5);
-
-  /** A record of the target topic, and the message that it delivers. */
-  record Delivery(MessageId id, TargetRecord record) {}
-
-  /** The deliveries of an id and its retries, and whether the scan has reached the topic's end. */
-  record Deliveries(List<Delivery> all, boolean isComplete) {
-    List<TargetRecord> of(MessageId id) {
-      return all.stream()
-          .filter(each -> IdSelector.isSameSecond(each.id(), id))
-          .map(Delivery::record)
-          .toList();
-    }
-  }
 
   /**
    * The messages of an id whose target has no id index, latest first.
@@ -68,9 +46,10 @@ final class KafkaFacts {
 
   private record Probe(boolean isTargetMissing, Optional<RuntimeException> failure) {}
 
-  private final FindSources sources;
+  final FindSources sources;
+  final FindOptions options;
   private final IdRecords records;
-  private final FindOptions options;
+
   private final String topic;
   private final Set<String> warnings = Collections.synchronizedSet(new LinkedHashSet<>());
 
@@ -121,49 +100,6 @@ final class KafkaFacts {
 
   private ConsumerGroupMembers members() {
     return sources.cluster().withTimeout(GROUP_TIMEOUT).members();
-  }
-
-  /** Scans the target from a due time to its end, to find duplicates too. */
-  Optional<Deliveries> deliveries(Instant due, BiPredicate<MessageId, SourceRecord> isWanted) {
-    if (isTargetMissing()) {
-      return Optional.of(new Deliveries(List.of(), true));
-    }
-    List<Delivery> found = new ArrayList<>();
-    Predicate<Output> collect =
-        output -> {
-          output
-              .id()
-              .filter(id -> isWanted.test(id, output.record()))
-              .ifPresent(id -> found.add(deliveryOf(id, output)));
-          return found.size() < MAX_DELIVERIES;
-        };
-    String source = "topic " + topic;
-    Instant since = due.minusSeconds(1);
-    Optional<Coverage> coverage =
-        check(source, () -> sources.outputs().search(topic, since, options.scanTime(), collect));
-    if (coverage.orElse(null) instanceof Coverage.Failed(String cause)) {
-      warn(MessageStatusText.unchecked(source, cause));
-      return Optional.empty();
-    }
-    return coverage.map(seen -> new Deliveries(found, !seen.equals(new Coverage.Scanned(false))));
-  }
-
-  private static Delivery deliveryOf(MessageId id, Output output) {
-    Instant at = output.record().timestamp();
-    long lateness = Duration.between(id.due(), at).toMillis();
-    return new Delivery(
-        id, new TargetRecord(output.record().origin(), at, lateness, output.written().orElse(at)));
-  }
-
-  Optional<DeadLetterListing> deadLetters(Predicate<DeadLetterMetadata> filter) {
-    var listing =
-        check(
-            MessageStatusText.DEAD_LETTERS,
-            () -> sources.deadLetters().list(scan -> scan.within(options.scanTime()), filter));
-    if (listing.filter(found -> !found.complete()).isPresent()) {
-      warn(MessageStatusText.timedOut(MessageStatusText.DEAD_LETTERS));
-    }
-    return listing;
   }
 
   /**
@@ -234,7 +170,7 @@ final class KafkaFacts {
         .flatMap(record -> record);
   }
 
-  private <T> Optional<T> check(String source, Supplier<T> read) {
+  <T> Optional<T> check(String source, Supplier<T> read) {
     return isReachable()
         ? attempt(read, cause -> MessageStatusText.unchecked(source, cause))
         : Optional.empty();

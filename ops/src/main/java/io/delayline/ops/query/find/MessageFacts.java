@@ -6,8 +6,10 @@ import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.DeliveryTarget;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Lazy;
 import io.delayline.ops.fact.id.CancelCause;
 import io.delayline.ops.fact.id.IdSelector;
@@ -15,8 +17,8 @@ import io.delayline.ops.fact.id.IdVerdict;
 import io.delayline.ops.fact.id.ParkedMessageLookup;
 import io.delayline.ops.fact.id.ParkedMessageLookup.ParkedState;
 import io.delayline.ops.fact.series.StoredSeries;
+import io.delayline.ops.fact.topic.OutwardSearch.Place;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
-import io.delayline.ops.query.find.KafkaFacts.Deliveries;
 import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +38,9 @@ import java.util.stream.Stream;
 final class MessageFacts {
   private static final Duration MIN_SLICE_TIME = Duration.ofSeconds(10);
 
+  /** An accepted message can be rejected while a replica holds it, and clocks differ. */
+  private static final Duration REJECTION_MARGIN = Duration.ofMinutes(1);
+
   final IdFacts shared;
 
   /** Is matched to the second. */
@@ -49,7 +54,8 @@ final class MessageFacts {
   private final Supplier<Optional<StoredSeries>> series = new Lazy<>(this::readSeries);
   private final Supplier<ParkedState> parked = new Lazy<>(this::readParked);
   private final Supplier<Long> queuedBefore = new Lazy<>(() -> table().queuedBefore());
-  private final Supplier<Optional<Deliveries>> deliveries = new Lazy<>(this::readDeliveries);
+  private final Supplier<Optional<DelayedMessage>> reread = new Lazy<>(this::reread);
+  private final Supplier<Place> placeInTarget = new Lazy<>(this::readPlaceInTarget);
   private final Supplier<Optional<ReplicaQueryResult>> replicas = new Lazy<>(this::readReplicas);
   private final Supplier<Boolean> wasSentAgain = new Lazy<>(this::readWasSentAgain);
   private final Map<PurgeRule, Optional<Boolean>> isWrittenIn = new ConcurrentHashMap<>();
@@ -80,6 +86,7 @@ final class MessageFacts {
   /** Returns whether a request may be older or newer, which makes the message a dead letter. */
   boolean hasUnknownOrder() {
     return message
+        .or(this::cancelledCopy)
         .map(each ->
             shared
                 .sources
@@ -116,6 +123,25 @@ final class MessageFacts {
   /** Returns whether the id index shows that a replica has stored the message. */
   boolean isInIndex() {
     return message.isPresent() && record.isEmpty() && shared.state.isFromIndex();
+  }
+
+  /** Returns whether the id index or its series shows that the relay has stored the message. */
+  boolean isAccepted(Instant due) {
+    // The first unclaimed occurrence is stored, unless an outage has skipped it for a later one.
+    return series()
+        .map(each ->
+            due.equals(each.state().claimed())
+                || each.unclaimed().filter(due::equals).isPresent()
+                || each.overdue(shared.now).filter(due::equals).isPresent())
+        .orElse(isInIndex());
+  }
+
+  /** Like {@link #isAccepted}, also if the record was read from its delay topic. */
+  boolean hasPassedIntake() {
+    return isAccepted(id.due())
+        || (shared.state.isFromIndex()
+            && series().isEmpty()
+            && message.filter(shared.state.messages()::contains).isPresent());
   }
 
   /** Returns the series of an occurrence. */
@@ -156,7 +182,7 @@ final class MessageFacts {
   }
 
   private ParkedState readParked() {
-    ParkedState state = table().find(shared.key.topic(), id);
+    ParkedState state = withoutRows().orElseGet(() -> table().find(shared.key.topic(), id));
     if (state.unread().isPresent()) {
       String problem = MessageStatusText.unchecked("the S3 tier", state.unread().get());
       if (!mayBeQueued()) {
@@ -165,6 +191,49 @@ final class MessageFacts {
       shared.kafka.warn(problem);
     }
     return state;
+  }
+
+  /** Avoids the rows of a burst if the id index and the promotion say what they would show. */
+  private Optional<ParkedState> withoutRows() {
+    ParkedMessageLookup table = table();
+    String target = shared.key.topic();
+    // The id index has every copy that can be parked.
+    if (shared.state.isFromIndex()
+        && cancelledCopy().isPresent()
+        && shared.state.active().isEmpty()) {
+      return Optional.of(table.withoutRow(target, id)).filter(_ -> table.isCrowded(target, id));
+    }
+    if (!hasPassedIntake()) {
+      return Optional.empty();
+    }
+    Instant queueEnd = shared.now.plus(shared.sources.config().shortDelay().shortDelayMax());
+    if (id.due().isAfter(queueEnd) && !mayBeQueued()) {
+      return table.isCrowded(target, id)
+          ? shownRecord().map(table::assumeParked)
+          : Optional.empty();
+    }
+    boolean isSkipped =
+        table.hasPromoted(id.due())
+            && (id.due().isBefore(shared.now) || table.isCrowded(target, id));
+    return isSkipped ? shownRecord().map(_ -> table.withoutRow(target, id)) : Optional.empty();
+  }
+
+  /** Returns the record as far as the result shows it; empty if only the table can have that. */
+  private Optional<DelayedMessage> shownRecord() {
+    if (record.isPresent() || shared.options.content()) {
+      return record.or(reread);
+    }
+    RecordPosition at = message.orElseThrow().position();
+    var source = new SourceRecord(at.origin(), at.timestamp(), null, null, List.of());
+    return Optional.of(
+        new DelayedMessage(source, new DeliveryTarget(shared.key.topic(), null), id));
+  }
+
+  private Optional<DelayedMessage> reread() {
+    return message
+        .or(this::cancelledCopy)
+        .flatMap(each -> shared.kafka.reread(each.position()))
+        .map(read -> new DelayedMessage(read.source(), read.target(), id));
   }
 
   /** Returns whether promotion has reached the due time. */
@@ -179,12 +248,35 @@ final class MessageFacts {
         Collections.max(List.of(shared.options.scanTime(), MIN_SLICE_TIME)));
   }
 
-  Optional<Deliveries> deliveries() {
-    return deliveries.get();
+  Place placeInTarget() {
+    return placeInTarget.get();
   }
 
-  private Optional<Deliveries> readDeliveries() {
-    return shared.deliveriesOf(id);
+  private Place readPlaceInTarget() {
+    return shared.deliveries.placeOf(id, leaves(), () -> record.or(reread));
+  }
+
+  /** Returns when the message leaves if nothing delays it. A record can be due before it exists. */
+  Instant leaves() {
+    return written()
+        .filter(time -> time.isAfter(id.due()) && time.isBefore(shared.now))
+        .orElse(id.due());
+  }
+
+  private Optional<Instant> written() {
+    return position().map(RecordPosition::timestamp);
+  }
+
+  /** Returns where its dead letter would be. Intake rejects a record when it reads it. */
+  List<Place> placesAmongDeadLetters() {
+    Optional<Instant> read = hasPassedIntake() ? Optional.of(leaves()) : written();
+    Instant earliest =
+        read.map(time -> Collections.min(List.of(time, id.due())).minus(REJECTION_MARGIN))
+            .orElse(Instant.MIN);
+    return Stream.of(leaves(), read.orElse(Instant.MAX))
+        .distinct()
+        .map(time -> Place.near(time, earliest))
+        .toList();
   }
 
   Optional<ReplicaQueryResult> replicas() {
@@ -228,9 +320,6 @@ final class MessageFacts {
     Optional<DelayedMessage> known = record.or(() -> stored);
     return !shared.options.content() || known.filter(each -> each.chunks().isEmpty()).isPresent()
         ? known
-        : message
-            .flatMap(each -> shared.kafka.reread(each.position()))
-            .map(read -> new DelayedMessage(read.source(), read.target(), id))
-            .or(() -> known);
+        : message.flatMap(_ -> reread.get()).or(() -> known);
   }
 }

@@ -16,11 +16,13 @@ import io.delayline.model.RetryId;
 import io.delayline.model.RetryPolicy;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.Lazy;
+import io.delayline.ops.fact.deadletter.DeadLetterListing;
 import io.delayline.ops.fact.id.EventHistory;
 import io.delayline.ops.fact.id.IdSelector;
 import io.delayline.ops.fact.id.IdState;
 import io.delayline.ops.fact.id.IdStateReader;
 import io.delayline.ops.fact.series.StoredSeries;
+import io.delayline.ops.fact.topic.OutwardSearch.Place;
 import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.query.find.KafkaFacts.Unindexed;
 import io.delayline.ops.query.find.MessageSearchEvidence.DeadLettered;
@@ -255,7 +257,7 @@ public record MessageFinder(FindSources sources, FindOptions options) {
       return FindResult.withoutId(new MessageSearchEvidence.NoRecord(origin, exists), List.of());
     }
     return switch (sources.ids().records().decode(record)) {
-      case DecodedRecord.Rejected(var rejection) -> findRejected(origin, rejection);
+      case DecodedRecord.Rejected(var rejection) -> findRejected(record, rejection);
       case CancelRecord(var cancel, var replacement) when replacement.isEmpty() ->
           findById(
               cancel.subject().topic(),
@@ -298,16 +300,17 @@ public record MessageFinder(FindSources sources, FindOptions options) {
         .build(series, historyOf(id.state), Optional.of(definition.position().timestamp()));
   }
 
-  private FindResult findRejected(RecordOrigin origin, Rejection expected) {
+  private FindResult findRejected(SourceRecord record, Rejection expected) {
+    RecordOrigin origin = record.origin();
     var kafka = new KafkaFacts(sources, options, origin.topic());
+    var search = new DeadLetterSearch(kafka, each -> each.origin().equals(origin.toString()));
+    search.seek(List.of(Place.near(record.timestamp(), Instant.MIN)), _ -> true);
+    DeadLetterListing listing = search.listing();
     DeadLettered letter =
-        kafka
-            .deadLetters(each -> each.origin().equals(origin.toString()))
-            .filter(listing -> !listing.all().isEmpty())
-            .map(listing -> DeadLettered.of(listing.all().getLast(), listing))
-            .orElse(
-                new DeadLettered(
-                    expected.reason().name(), expected.detail(), null, null, false, false));
+        listing.all().isEmpty()
+            ? new DeadLettered(
+                expected.reason().name(), expected.detail(), null, null, false, false)
+            : DeadLettered.of(listing.all().getLast(), listing);
     return FindResult.withoutId(letter, kafka.warnings());
   }
 

@@ -17,12 +17,14 @@ public sealed interface MessageSearchEvidence {
    * The message is parked until the first tick after {@code promotesAfter}.
    *
    * @param slice its place in the S3 tier; null if it is in the row itself
+   * @param inferred whether the rows were not read, so that its row and slice are not certain
    */
   record InTable(
       RowPartitionKey row,
       Instant promotesAfter,
       boolean promotionOverdue,
-      @Nullable ObjectRange slice)
+      @Nullable ObjectRange slice,
+      boolean inferred)
       implements MessageSearchEvidence {}
 
   /** The message is an occurrence that its series stores after delivering the one before. */
@@ -59,6 +61,12 @@ public sealed interface MessageSearchEvidence {
 
   /** The target topic has the message. Every delivery after the first is a duplicate. */
   record InTarget(List<TargetRecord> deliveries) implements MessageSearchEvidence {}
+
+  /** Nothing shows that the message still waits, and its target has deleted records of its time. */
+  record DeletedFromTarget(String deletedFrom) implements MessageSearchEvidence {}
+
+  /** The message is past its due time, and a source that would show its end could not be read. */
+  record Unread(String unread) implements MessageSearchEvidence {}
 
   /** One delivery. */
   record TargetRecord(RecordOrigin position, Instant at, long latenessMillis, Instant written) {}
@@ -138,7 +146,8 @@ public sealed interface MessageSearchEvidence {
       case TargetMissing missing ->
           missing.confirmed() ? MessageState.QUEUED : MessageState.NOT_FOUND;
       case OnReplica _ -> MessageState.HELD;
-      case InTarget _ -> MessageState.DELIVERED;
+      case InTarget _, DeletedFromTarget _ -> MessageState.DELIVERED;
+      case Unread _ -> MessageState.UNKNOWN;
       case RecordCancelled _, CancelledUpTo _ -> MessageState.CANCELLED;
       case Moved _ -> MessageState.MOVED;
       case Purged _ -> MessageState.PURGED;

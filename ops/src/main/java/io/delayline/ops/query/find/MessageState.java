@@ -11,5 +11,6 @@ public enum MessageState {
   MOVED,
   PURGED,
   REJECTED,
-  NOT_FOUND
+  NOT_FOUND,
+  UNKNOWN
 }

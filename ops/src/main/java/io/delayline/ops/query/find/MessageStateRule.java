@@ -11,10 +11,12 @@ import io.delayline.ops.fact.deadletter.DeadLetterMetadata;
 import io.delayline.ops.fact.id.IdVerdict;
 import io.delayline.ops.fact.id.ParkedMessageLookup.MatchingRow;
 import io.delayline.ops.fact.id.ParkedMessageLookup.ParkedState;
+import io.delayline.ops.fact.topic.OutwardSearch;
 import io.delayline.ops.fact.withdrawal.KnownPurges;
 import io.delayline.ops.query.find.MessageSearchEvidence.Absent;
 import io.delayline.ops.query.find.MessageSearchEvidence.CancelledUpTo;
 import io.delayline.ops.query.find.MessageSearchEvidence.DeadLettered;
+import io.delayline.ops.query.find.MessageSearchEvidence.DeletedFromTarget;
 import io.delayline.ops.query.find.MessageSearchEvidence.InQueue;
 import io.delayline.ops.query.find.MessageSearchEvidence.InTable;
 import io.delayline.ops.query.find.MessageSearchEvidence.InTarget;
@@ -25,7 +27,7 @@ import io.delayline.ops.query.find.MessageSearchEvidence.Purged;
 import io.delayline.ops.query.find.MessageSearchEvidence.QueueInference;
 import io.delayline.ops.query.find.MessageSearchEvidence.RecordCancelled;
 import io.delayline.ops.query.find.MessageSearchEvidence.TargetMissing;
-import io.delayline.ops.query.find.MessageSearchEvidence.TargetRecord;
+import io.delayline.ops.query.find.MessageSearchEvidence.Unread;
 import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,6 +53,8 @@ record MessageStateRule(MessageFacts facts, Optional<MatchingRow> row) {
 
   /** The last retry, which writes the dead letter, comes some time after the grace period. */
   private static final Duration RETRY_MARGIN = Duration.ofMinutes(2);
+
+  private static final String REPLICAS = "the replicas";
 
   /**
    * @param due exact, if the sources show more than the second
@@ -112,6 +116,13 @@ record MessageStateRule(MessageFacts facts, Optional<MatchingRow> row) {
     // This looks only one move ahead, because a chain of moves can be long.
     MessageFacts replacement = own.replacement().get();
     Verdict next = locate(replacement);
+    // A replacement that was written twice has replaced itself.
+    for (int i = 0;
+        i < IdFacts.MAX_MESSAGES
+            && next.replacement().filter(each -> each.id.equals(replacement.id)).isPresent();
+        i++) {
+      next = locate(next.replacement().orElseThrow());
+    }
     var moved =
         new Moved(
             replacement.id.due(),
@@ -181,9 +192,15 @@ record MessageStateRule(MessageFacts facts, Optional<MatchingRow> row) {
   private Finding recordCancelled() {
     Finding order = Finding.NONE;
     if (facts.hasUnknownOrder()) {
-      order = isPast() ? rejected(false) : Finding.noting(List.of(MessageStatusText.UNKNOWN_ORDER));
+      order =
+          isPast() ? soughtDeadLetter() : Finding.noting(List.of(MessageStatusText.UNKNOWN_ORDER));
     }
     return order.or(() -> Finding.of(RecordCancelled.at(facts.message.orElseThrow().position())));
+  }
+
+  private Finding soughtDeadLetter() {
+    shared().deadLetters().seek(facts.placesAmongDeadLetters(), isOwnDeadLetter());
+    return rejected(false);
   }
 
   private Finding notCancelled() {
@@ -210,35 +227,73 @@ record MessageStateRule(MessageFacts facts, Optional<MatchingRow> row) {
 
   private InTable parked(MatchingRow found) {
     Instant promotion = found.queuedWith().minus(config().shortDelay().shortDelayMax());
-    return new InTable(found.key(), promotion, !promotion.isAfter(now()), found.slice());
+    return new InTable(
+        found.key(), promotion, !promotion.isAfter(now()), found.slice(), found.isAssumed());
   }
 
-  /** The first unclaimed occurrence is stored, unless an outage has skipped it for a later one. */
   private boolean isStored() {
-    Instant due = due();
-    return row.isPresent()
-        || facts
-            .series()
-            .map(series ->
-                due.equals(series.state().claimed())
-                    || series.unclaimed().filter(due::equals).isPresent()
-                    || series.overdue(now()).filter(due::equals).isPresent())
-            .orElse(facts.isInIndex());
+    return row.isPresent() || facts.isAccepted(due());
+  }
+
+  private boolean isSeen() {
+    return isStored() || facts.position().isPresent();
   }
 
   private Finding delivered() {
-    KafkaFacts.Deliveries scan = isPast() ? facts.deliveries().orElse(null) : null;
-    if (scan == null) {
+    searchOutputs();
+    DeliverySearch target = shared().deliveries;
+    if (!isPast()) {
       return Finding.NONE;
+    } else if (!target.of(facts.id).isEmpty()) {
+      target.sample(facts.placeInTarget());
+      return Finding.of(new InTarget(target.of(facts.id)));
     }
-    List<TargetRecord> own = scan.of(facts.id);
-    String source = "topic " + shared().key.topic();
-    if (!own.isEmpty()) {
-      return Finding.of(new InTarget(own));
+    return target.hasReadAll(facts.placeInTarget()) ? Finding.notIn(target.source()) : Finding.NONE;
+  }
+
+  /**
+   * Searches the target and the dead letters in turns, each time further from the due time. Only a
+   * message that nothing else explains needs both to be read to their end.
+   */
+  private void searchOutputs() {
+    DeliverySearch target = shared().deliveries;
+    Predicate<DeadLetterMetadata> isOwn = isOwnDeadLetter();
+    boolean searchesTarget = isPast();
+    boolean searchesLetters = true;
+    for (long reach = OutwardSearch.FIRST_REACH;
+        searchesTarget || searchesLetters;
+        reach *= OutwardSearch.GROWTH) {
+      searchesTarget = searchesTarget && target.step(facts.id, facts.placeInTarget(), reach);
+      if (!target.of(facts.id).isEmpty()) {
+        return;
+      }
+      searchesLetters =
+          searchesLetters
+              && shared().deadLetters().step(facts.placesAmongDeadLetters(), reach, isOwn);
+      if ((searchesTarget || searchesLetters) && isWithdrawn()) {
+        return;
+      }
+      searchesTarget =
+          searchesTarget && !isFinallyRejected(isOwn) && !(isSeen() && mayHaveAgedOut());
     }
-    return scan.isComplete()
-        ? Finding.notIn(source)
-        : Finding.noting(List.of(MessageStatusText.timedOut(source)));
+  }
+
+  /** The copy of a resent dead letter can have arrived at any later time. */
+  private boolean isFinallyRejected(Predicate<DeadLetterMetadata> isOwn) {
+    DeadLetterListing listing = shared().deadLetters().listing();
+    List<DeadLetterMetadata> own = listing.all().stream().filter(isOwn).toList();
+    return !own.isEmpty() && own.stream().noneMatch(listing::isResent);
+  }
+
+  /** Whether the relay has dropped the message, and the id index knows of no other copy. */
+  private boolean isWithdrawn() {
+    if (facts.cancelledCopy().isPresent()) {
+      return shared().state.isFromIndex() && !facts.hasUnknownOrder();
+    }
+    return written()
+        .flatMap(time -> shared().purges().rules().find(shared().key.topic(), time, due()))
+        .filter(purge -> purge.createdAt().plus(RETRY_MARGIN).isBefore(facts.leaves()))
+        .isPresent();
   }
 
   private Finding held() {
@@ -252,7 +307,7 @@ record MessageStateRule(MessageFacts facts, Optional<MatchingRow> row) {
           .or(() -> Finding.of(new OnReplica(replicas.holder().get())));
     }
     return replicas.warnings().isEmpty()
-        ? Finding.notIn("the replicas")
+        ? Finding.notIn(REPLICAS)
         : Finding.noting(replicas.warnings());
   }
 
@@ -261,22 +316,29 @@ record MessageStateRule(MessageFacts facts, Optional<MatchingRow> row) {
    * its copy can have the same id and due time.
    */
   private Finding rejected(boolean includeResent) {
-    Optional<String> origin = facts.position().map(at -> at.origin().toString());
-    Predicate<DeadLetterMetadata> isOwn =
-        letter ->
-            origin
-                .map(letter.origin()::equals)
-                .orElseGet(
-                    () -> letter.target().equals(shared().key.topic()) && letter.matches(facts.id));
+    DeadLetterListing listing = shared().deadLetters().listing();
     return Finding.of(
-        shared()
-            .deadLetters()
-            .<MessageSearchEvidence>flatMap(listing ->
-                (includeResent || origin.isPresent() ? listing.all() : listing.notResent())
-                    .reversed().stream()
-                        .filter(isOwn)
-                        .findFirst()
-                        .map(letter -> DeadLettered.of(letter, listing))));
+        (includeResent || facts.position().isPresent() ? listing.all() : listing.notResent())
+            .reversed().stream()
+                .filter(isOwnDeadLetter())
+                .findFirst()
+                .<MessageSearchEvidence>map(letter -> DeadLettered.of(letter, listing)));
+  }
+
+  private Predicate<DeadLetterMetadata> isOwnDeadLetter() {
+    if (facts.position().isPresent()) {
+      String origin = facts.position().get().origin().toString();
+      return letter -> letter.origin().equals(origin);
+    }
+    // A letter that states no due time can be any record of the id, such as a later replacement.
+    Optional<String> copy = facts.cancelledCopy().map(each -> each.position().origin().toString());
+    boolean hasCancel = facts.parked().cancelled().filter(each -> each.matches(due())).isPresent();
+    return letter ->
+        letter.target().equals(shared().key.topic())
+            && letter.matches(facts.id)
+            && (letter.due().isPresent()
+                || copy.map(letter.origin()::equals)
+                    .orElse(!hasCancel || !letter.record().isRequest()));
   }
 
   /** Applies to a message that may have been sent again, so that no single record stands for it. */
@@ -315,16 +377,50 @@ record MessageStateRule(MessageFacts facts, Optional<MatchingRow> row) {
   private Finding inferred(List<String> checked) {
     // A short delay goes to the queue even while promotion lags.
     boolean isShort = due().isBefore(now().plus(config().shortDelay().shortDelayMax()));
-    boolean isSeen = isStored() || facts.position().isPresent();
+    boolean isSeen = isSeen();
     boolean isQueued = isSeen || (due().isAfter(now()) && (isShort || facts.mayBeQueued()));
     boolean waits = (isQueued || !shared().isIndexed()) && waitsForCancels();
     return purged(waits)
         .or(() -> targetMissing(isStored() || facts.message.isPresent()))
+        .or(() -> isSeen && !waits && isPast() ? leftUnseen(checked) : Finding.NONE)
         .or(() ->
             isQueued || waits
                 ? Finding.of(new InQueue(inference(), isPast(), waits))
                 : rejected(true))
         .or(() -> absent(checked));
+  }
+
+  /** An overdue message is in the queue only if the places that it leaves for would show it. */
+  private Finding leftUnseen(List<String> checked) {
+    DeliverySearch target = shared().deliveries;
+    if (!shared().kafka.isReachable()) {
+      return Finding.NONE;
+    } else if (target.hasFailed() || shared().deadLetters().hasFailed()) {
+      return Finding.of(
+          new Unread(target.hasFailed() ? target.source() : MessageStatusText.DEAD_LETTERS));
+    }
+    // Compaction removes records of any age, but the relay may still be retrying a recent one.
+    boolean mayBeGone =
+        mayHaveAgedOut()
+            || (wasDueBefore(config().rules().targetGrace())
+                && target.isCompacted()
+                && !isOpenToCancels());
+    if (mayBeGone && checked.contains(REPLICAS)) {
+      return Finding.of(new DeletedFromTarget(shared().key.topic()));
+    }
+    return checked.contains(target.source())
+        ? Finding.NONE
+        : Finding.of(new Unread(target.source()));
+  }
+
+  private boolean mayHaveAgedOut() {
+    return wasDueBefore(Duration.ZERO)
+        && shared().deliveries.mayHaveDeleted(facts.leaves())
+        && !isOpenToCancels();
+  }
+
+  private boolean wasDueBefore(Duration time) {
+    return facts.leaves().plus(time).plus(RETRY_MARGIN).isBefore(now());
   }
 
   private QueueInference inference() {
@@ -338,7 +434,7 @@ record MessageStateRule(MessageFacts facts, Optional<MatchingRow> row) {
 
   private Finding absent(List<String> checked) {
     List<String> all =
-        shared().deadLetters().filter(DeadLetterListing::complete).isPresent()
+        shared().deadLetters().hasReadAll()
             ? concat(checked, List.of(MessageStatusText.DEAD_LETTERS))
             : checked;
     return new Finding(
@@ -353,6 +449,11 @@ record MessageStateRule(MessageFacts facts, Optional<MatchingRow> row) {
    * second alone proves nothing, because a watermark rises only when a message needs it.
    */
   private boolean waitsForCancels() {
+    return isOpenToCancels() && shared().kafka.replicasWaitForCancels();
+  }
+
+  /** Such a message has certainly not left. */
+  private boolean isOpenToCancels() {
     boolean hasGeneratedId =
         RecordOrigin.parse(facts.id.delayId())
             .filter(at -> config().topics().delayTopics().contains(at.topic()))
@@ -362,8 +463,7 @@ record MessageStateRule(MessageFacts facts, Optional<MatchingRow> row) {
         && !hasGeneratedId
         && facts.position().stream()
             .allMatch(at -> CancellationCheck.allowsCancel(at.timestamp(), due()))
-        && shared().isOpen(due())
-        && shared().kafka.replicasWaitForCancels();
+        && shared().isOpen(due());
   }
 
   private Optional<Instant> written() {

@@ -51,6 +51,16 @@ public final class MessageStatusText {
       case MessageSearchEvidence.OnReplica(var replica) ->
           List.of("HELD by the replica at " + replica + " until it is due");
       case MessageSearchEvidence.InTarget(var deliveries) -> delivered(deliveries);
+      case MessageSearchEvidence.DeletedFromTarget(var topic) ->
+          List.of(
+              "DELIVERED, presumably: topic %s no longer has all records of that time"
+                  .formatted(topic),
+              "This is inferred: no cancel or dead letter was found, and nothing shows that the"
+                  + " message still waits.");
+      case MessageSearchEvidence.Unread(var source) ->
+          List.of(
+              "UNKNOWN: the message is past its due time, but %s could not be searched"
+                  .formatted(source));
       case MessageSearchEvidence.RecordCancelled(var origin, _) ->
           List.of("CANCELLED: the record at " + origin + " will never be delivered");
       case MessageSearchEvidence.CancelledUpTo(var upTo, var due) ->
@@ -76,7 +86,10 @@ public final class MessageStatusText {
   private static List<String> parked(MessageSearchEvidence.InTable parked, MessageView message) {
     String place = parked.slice() == null ? "the table" : parked.slice().toString();
     return List.of(
-        "PARKED in " + place + ", row " + parked.row() + ", due " + message.due(),
+        parked.inferred()
+            ? "PARKED in the table or the S3 tier, due %s (inferred from the id index, because many messages are due then)"
+                .formatted(message.due())
+            : "PARKED in " + place + ", row " + parked.row() + ", due " + message.due(),
         "written to %s at %s".formatted(message.origin(), message.written()),
         parked.promotionOverdue()
             ? "promotion was expected at the first tick after "
@@ -114,7 +127,12 @@ public final class MessageStatusText {
             : letter.dismissed() ? "; the dead letter is dismissed" : "";
     return List.of(
         "REJECTED at %s: %s, %s%s".formatted(letter.at(), letter.code(), letter.position(), state),
-        letter.detail());
+        detailOf(letter.detail(), letter.resent()));
+  }
+
+  /** The relay's text ends with what to do, often to send the record again. */
+  private static String detailOf(String detail, boolean isResent) {
+    return isResent ? "Do not send it again. Before the resend, its error was: " + detail : detail;
   }
 
   private static List<String> purged(MessageSearchEvidence.Purged purged) {
@@ -209,6 +227,11 @@ public final class MessageStatusText {
         "the scan reached its time limit. Use the command 'delayline find', which has no limit.");
   }
 
+  static String partlyRead(String source, String missed) {
+    return "Only part of %s was read, so %s may be missing. 'delayline find --since' reads the rest."
+        .formatted(source, missed);
+  }
+
   static String unreadRecord(String cause) {
     return "Could not read the record from its delay topic: " + cause;
   }
@@ -240,6 +263,11 @@ public final class MessageStatusText {
   static String severalRecords(MessageStatus status) {
     return "Several records have the id %s and the due time %s. They are shown as one message."
         .formatted(status.id(), status.due());
+  }
+
+  static String replacedByCopy(MessageStatus status) {
+    return "The message that is due at %s was replaced by one with the same due time, as when a move is written twice. Only the last one is shown."
+        .formatted(status.due());
   }
 
   static String resentDeadLetter(DeadLetterMetadata letter) {

@@ -35,6 +35,7 @@ public final class ParkedMessageFixture {
         new StoredMessages(table.rows(), new BundleReader(() -> ObjectStore.NONE)),
         Optional.empty(),
         table.checkpoints(),
+        table.backlog(),
         stores.query(),
         Optional.empty());
   }

@@ -26,6 +26,7 @@ class SliceSearchTest {
             tier.locator.rows(),
             Optional.of(new SliceSearch(tier.locator, timeLimit)),
             table.checkpoints(),
+            table.backlog(),
             new ArrivalFixture().query(),
             Optional.empty())
         .find("orders", IdSelector.toSecond(id));

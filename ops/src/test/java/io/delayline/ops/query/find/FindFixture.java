@@ -69,6 +69,8 @@ final class FindFixture {
               "DELAYLINE_RETRY_FAST",
               "1s,1s"));
 
+  FindOptions options = new FindOptions(false, false, false, null, Deadline.UNLIMITED);
+
   /** Appends a record with headers of the form {@code name=value}. */
   SourceRecord add(String topic, Instant timestamp, String... headers) {
     List<Header> parsed =
@@ -88,17 +90,22 @@ final class FindFixture {
 
   /** Like {@link #send}, and adds the message to the id index. */
   DelayedMessage accept(String id, Instant written, Instant due) {
+    return accept(id, written, due, Optional.empty());
+  }
+
+  DelayedMessage accept(String id, Instant written, Instant due, Optional<Instant> movedFrom) {
     SourceRecord record = send(id, written, due);
     var message = new MessageId(id, due);
     table
         .idIndex()
         .put(
             new IndexEntry(
-                new IndexKey("orders", new ApplicationId(id)),
-                IndexEntry.EntryKind.MESSAGE,
-                RecordPosition.of(record),
-                Optional.of(message),
-                Optional.empty()),
+                    new IndexKey("orders", new ApplicationId(id)),
+                    IndexEntry.EntryKind.MESSAGE,
+                    RecordPosition.of(record),
+                    Optional.of(message),
+                    Optional.empty())
+                .withMovedFrom(movedFrom),
             due.plus(Duration.ofDays(1)));
     return new DelayedMessage(record, new DeliveryTarget("orders", null), message);
   }
@@ -151,7 +158,7 @@ final class FindFixture {
     InstallationPorts ports =
         TestInstallation.of(
             settings, observed(), InMemoryTable.of(table, ObjectStore.NONE), replicas, () -> now);
-    var options = new FindOptions(false, false, false, null, Deadline.UNLIMITED);
+
     return FindText.lines(search.apply(FindWiring.finder(ports, options)), false, false);
   }
 

@@ -10,6 +10,7 @@ import io.delayline.model.SourceRecord;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Searches for an id without a due time. */
@@ -100,7 +101,10 @@ class MessageFinderTest {
     site.dismiss(letter);
     assertThat(find()).containsExactly(rejected + "; the dead letter is dismissed", "Why.");
     site.markResent(letter);
-    assertThat(find()).containsExactly(rejected + "; the dead letter was resent", "Why.");
+    assertThat(find())
+        .containsExactly(
+            rejected + "; the dead letter was resent",
+            "Do not send it again. Before the resend, its error was: Why.");
   }
 
   @Test
@@ -110,6 +114,23 @@ class MessageFinderTest {
     site.deliver("a", DUE);
     site.deliver("a", DUE);
     assertThat(find()).map(line -> line.split(" ", 2)[0]).containsExactly("DELIVERED", "duplicate");
+  }
+
+  @Test
+  void showsAMoveOnceIfItsReplacementWasWrittenTwice() {
+    Instant movedTo = DUE.plusSeconds(3_600);
+    DelayedMessage last = site.accept("a", WRITTEN, DUE);
+    for (int i = 1; i <= 2; i++) {
+      site.table.editor().cancel(last);
+      last = site.accept("a", WRITTEN.plusSeconds(10L * i), movedTo, Optional.of(last.due()));
+    }
+    site.parked.park("a", last);
+
+    assertThat(find("orders", "a", WRITTEN.plusSeconds(60)))
+        .filteredOn(line -> line.matches("(PARKED|MOVED|CANCELLED).*"))
+        .satisfiesExactly(
+            line -> assertThat(line).startsWith("PARKED"),
+            line -> assertThat(line).isEqualTo("MOVED to " + movedTo + "; that message is PARKED"));
   }
 
   @Test
@@ -143,9 +164,12 @@ class MessageFinderTest {
   @Test
   void doesNotTakeAFailedLookupForAMissingTopic() {
     site.accept("a", WRITTEN, DUE);
+    site.deliver("b", DUE);
     site.failures.put("scan orders", new ConfigurationException("No metadata."));
     assertThat(find())
-        .contains("Could not check topic orders: No metadata.")
+        .contains(
+            "UNKNOWN: the message is past its due time, but topic orders could not be searched",
+            "Could not check topic orders: No metadata.")
         .noneMatch(line -> line.contains("does not exist"));
     site.failures.put("partitionCount", new ServiceUnavailableException("Timed out."));
     assertThat(find()).noneMatch(line -> line.contains("does not exist"));
@@ -158,7 +182,7 @@ class MessageFinderTest {
       site.deliver("a", DUE.plusSeconds(i));
     }
     assertThat(find()).filteredOn(line -> line.startsWith("DELIVERED")).hasSize(10);
-    assertThat(site.calls).containsExactly("partitionCount", "scan orders", "scan delay.dlt");
+    assertThat(site.kafka.recordsRead("orders")).isEqualTo(10);
     assertThat(site.table.calls(TableCall.READ_INDEX)).isEqualTo(1);
     assertThat(site.table.calls(TableCall.READ_ROWS)).isEqualTo(10);
     assertThat(site.table.calls(TableCall.READ_PURGES)).isZero();
@@ -168,7 +192,7 @@ class MessageFinderTest {
   void readsNeitherTheTargetNorTheReplicasForAParkedMessage() {
     site.parked.park("a", site.accept("a", WRITTEN, DUE));
     assertThat(find("orders", "a", WRITTEN).getFirst()).startsWith("PARKED");
-    assertThat(site.calls).containsExactly("partitionCount", "scan delay.dlt");
+    assertThat(site.calls).containsExactly("partitionCount", "ranges");
     assertThat(site.table.calls(TableCall.READ_PURGES)).isEqualTo(1);
     assertThat(site.table.calls(TableCall.READ_WATERMARK)).isZero();
   }
@@ -176,7 +200,7 @@ class MessageFinderTest {
   @Test
   void readsEachSourceOnceForAnUnknownId() {
     assertThat(find().getFirst()).startsWith("NOT FOUND");
-    assertThat(site.calls).containsExactly("partitionCount", "scan delay", "scan delay.dlt");
+    assertThat(site.calls).containsExactly("partitionCount", "scan delay", "ranges");
     assertThat(site.table.calls(TableCall.READ_ROWS)).isZero();
   }
 }

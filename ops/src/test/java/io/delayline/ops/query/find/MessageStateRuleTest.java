@@ -16,6 +16,7 @@ import io.delayline.model.DeliveryTarget;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.fact.id.ParkedMessageFixture;
 import io.delayline.order.RecordPosition;
@@ -125,6 +126,7 @@ class MessageStateRuleTest {
 
   @Test
   void reportsFailedLookupsAndContinues() {
+    site.deliver("b", DUE);
     site.failures.put(
         "scan orders", new CallRefusedException("Not authorized to access topics: [orders]"));
     site.responses.remove("/api/held");
@@ -246,6 +248,28 @@ class MessageStateRuleTest {
     assertThat(first(DUE.minusMillis(1))).startsWith(QUEUED);
     table.table.markers().raiseWatermark(Lane.ALL, DUE.getEpochSecond() + 1);
     assertThat(first(PAST)).startsWith(QUEUED);
+  }
+
+  @Test
+  void presumesADeliveryThatHasAgedOutOnceItsSecondIsClosed() {
+    site.accept("a", EARLY, DUE);
+    site.deliver("a", DUE);
+    site.kafka.configure("orders", "retention.ms", "600000");
+    site.kafka.deleteBefore(new SourcePartition("orders", 0), 1);
+    Instant later = DUE.plusSeconds(3_600);
+    assertThat(first(later)).startsWith(QUEUED);
+
+    table.table.markers().raiseWatermark(Lane.ALL, DUE.getEpochSecond() + 1);
+    assertThat(first(later)).startsWith("DELIVERED, presumably");
+    assertThat(first(PAST)).startsWith(QUEUED);
+  }
+
+  @Test
+  void theDeadLetterOfALaterRecordDoesNotRejectACancelledMessage() {
+    table.table.editor().cancel(site.accept("a", EARLY, DUE));
+    site.reject("a", SOON, "EXPIRED", "delay-0-7");
+
+    assertThat(first(PAST)).startsWith("CANCELLED");
   }
 
   @Test

@@ -60,6 +60,15 @@ public final class ClassicConsumerInternals implements ConsumerInternals {
     return new ClassicConsumerInternals(consumer, maxRecordBytes);
   }
 
+  /** Changes {@code fetch.max.bytes} of an open consumer. A larger batch is still returned. */
+  public static void setFetchMaxBytes(Consumer<byte[], byte[]> consumer, int bytes) {
+    Object delegate = PrivateField.read(consumer, "delegate", Object.class);
+    Fetcher<?, ?> fetcher = PrivateField.read(delegate, "fetcher", Fetcher.class);
+    FetchConfig config =
+        new PrivateField(AbstractFetch.class, "fetchConfig").get(fetcher, FetchConfig.class);
+    new PrivateField(FetchConfig.class, "maxBytes").set(config, bytes);
+  }
+
   @Override
   public Cluster cluster() {
     return metadata.fetch();

@@ -11,7 +11,7 @@
  * <ul>
  *   <li>{@code NoAutoCreateProducerFactory} calls a non-public producer constructor.
  *   <li>{@code ClassicConsumerInternals} and {@code BoundedFetchCollector} access private fields of
- *       the consumer.
+ *       the consumer, and change its final {@code FetchConfig}.
  *   <li>{@code AuthenticationRetrier} replaces the network selector of every client.
  *   <li>{@code PipeliningGate} replaces the producer's set of muted partitions.
  *   <li>{@code ProducerThrottle} replaces the sender's map of batches in flight, listens to two

@@ -8,6 +8,7 @@ import io.delayline.model.PartitionerRule.KeyHash;
 import io.delayline.relay.delivery.Emitter;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Writes messages to their target topics. The record timestamp is the time of delivery.
@@ -27,7 +28,7 @@ public record KafkaEmitter(RecordSender sender, List<PartitionerRule> partitione
     var outgoing =
         new RecordSender.OutgoingRecord(
             message.target(), message.source().key(), message.source().value(), headers);
-    KeyHash hash = hashFor(message);
+    KeyHash hash = hashFor(partitioners, message);
     return callback -> sender.send(outgoing, hash, callback);
   }
 
@@ -43,13 +44,23 @@ public record KafkaEmitter(RecordSender sender, List<PartitionerRule> partitione
 
   @Override
   public int partition(DelayedMessage message, int partitionCount) {
-    byte[] key = message.source().key();
-    return message.target().partition() == null && key != null
-        ? KeyPartitioner.partition(hashFor(message), key, partitionCount).orElse(ANY_PARTITION)
-        : Emitter.super.partition(message, partitionCount);
+    return partitionOf(message, partitioners, partitionCount).orElse(ANY_PARTITION);
   }
 
-  private KeyHash hashFor(DelayedMessage message) {
+  /** Returns empty if any partition will do. A custom {@code partitioner.class} may differ. */
+  public static OptionalInt partitionOf(
+      DelayedMessage message, List<PartitionerRule> partitioners, int partitionCount) {
+    Integer explicit = message.target().partition();
+    byte[] key = message.source().key();
+    if (explicit != null) {
+      return OptionalInt.of(explicit);
+    }
+    return key == null
+        ? OptionalInt.empty()
+        : KeyPartitioner.partition(hashFor(partitioners, message), key, partitionCount);
+  }
+
+  private static KeyHash hashFor(List<PartitionerRule> partitioners, DelayedMessage message) {
     for (PartitionerRule rule : partitioners) {
       if (rule.targets().matches(message.target().topic())) {
         return rule.hash();
