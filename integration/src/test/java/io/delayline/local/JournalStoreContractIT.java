@@ -8,7 +8,9 @@ import io.delayline.feature.journal.JournalStoreContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -69,6 +71,16 @@ class JournalStoreContractIT extends JournalStoreContract {
   @Test
   void readsSavedOffsetsAndCreationTimesInFormatVersion1() throws IOException {
     assertThat(read(Files.readString(RESUMPTION_FIXTURE))).isEqualTo(RESUMPTION_ENTRIES);
+  }
+
+  @Test
+  void writesAndReadsOverdueTargetsInFormatVersion1() throws IOException {
+    var entry = new JournalEntry.Overdue(AT, Map.of("orders", AT.minusSeconds(3_600)));
+    store().put(entry);
+
+    assertThat(TABLE.lines())
+        .isEqualTo(Files.readAllLines(Path.of("src/test/resources/journal-overdue-v1.jsonl")));
+    assertThat(store().read(JournalEntry.Overdue.class, Instant.EPOCH)).containsExactly(entry);
   }
 
   @Test

@@ -19,7 +19,7 @@ public final class CommandCostBenchmark {
   private static final Duration DOWNTIME = Duration.ofSeconds(90);
 
   /** The other records follow this long after the delivery that {@code find} looks for. */
-  private static final Duration AFTER_DELIVERY = Duration.ofSeconds(20);
+  private static final Duration AFTER_DELIVERY = Duration.ofSeconds(30);
 
   private static final String ROW = "%-26s %-6s %6s %9s %11s %6s %10s %8s %8s  %s%n";
 
@@ -77,14 +77,11 @@ public final class CommandCostBenchmark {
         "Scan/s",
         "Seconds",
         "Answer");
-    ask(
-        "find, delivered",
-        "find $TARGET --id delivered --json | grep -o '\"state\" *: *\"[A-Z_]*'");
-    ask("find, waiting", "find $TARGET --id waiting --json | grep -o '\"state\" *: *\"[A-Z_]*'");
-    ask("find, lone", "find $TARGET --id lone-$BUILD --json | grep -o '\"state\" *: *\"[A-Z_]*'");
-    ask(
-        "find, in a burst",
-        "find $TARGET --id burst-$((SIZE / 2)) --json | grep -o '\"state\" *: *\"[A-Z_]*'");
+    askState("find, delivered", "delivered");
+    askState("find, delivered after 1 s", "unindexed");
+    askState("find, waiting", "waiting");
+    askState("find, lone", "lone-$BUILD");
+    askState("find, in a burst", "burst-$((SIZE / 2))");
     ask(
         "send --if-absent",
         "send $TARGET --jsonl --file $SIZE.jsonl --if-absent --dry-run 2>&1 | grep -o '[0-9,]*"
@@ -99,6 +96,10 @@ public final class CommandCostBenchmark {
     Thread.sleep(DOWNTIME);
     sites.forEach(UsedSite::startReplica);
     ask("pending, after 90 s down", "pending --limit 1000 | grep -c ' late-'");
+  }
+
+  private void askState(String question, String id) {
+    ask(question, "find $TARGET --id %s | grep -oE '^[A-Z_]{4,}'".formatted(id));
   }
 
   /** Runs a command with each build at each size. It must succeed, and print a short answer. */

@@ -103,7 +103,8 @@ final class UsedSite implements AutoCloseable {
   /** Writes the messages that the commands ask for, and a burst. */
   void sendMessages(List<String> builds) {
     Instant now = Instant.now();
-    send(now, "delivered", "delay-for", "1s");
+    send(now, "unindexed", "delay-for", "1s");
+    send(now, "delivered", "delay-for", "10s");
     send(now, "waiting", "delay-for", "10m");
     builds.forEach(build -> send(now, "lone-" + build, "delay-for", "3d"));
     for (int i = 0; i < size; i++) {

@@ -91,7 +91,7 @@ public sealed interface JournalEntry {
   record Overflow(Instant at) implements JournalEntry {}
 
   /**
-   * A replica has failed to deliver messages that are over half an hour late.
+   * A replica has tried to deliver messages that are over half an hour late.
    *
    * @param oldestDue by target. The key {@link #OTHER_TARGETS} stands for any target.
    */

@@ -34,7 +34,6 @@ public abstract class JournalStoreContract {
               false),
           new Lag(AT, AT.minusSeconds(3_600)),
           new Overflow(AT),
-          new JournalEntry.Overdue(AT, Map.of("orders", AT.minusSeconds(3_600))),
           new Regrouped(
               AT, Set.of("00112233445566778899aabbccddeeff", "ffeeddccbbaa99887766554433221100")),
           new PurgesRestored(AT),

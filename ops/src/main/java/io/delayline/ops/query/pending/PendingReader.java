@@ -168,9 +168,9 @@ final class PendingReader {
       if ((isOther || filter.hasTopic(target))
           && due.isBefore(SearchRange.min(range.from(), range.to()))) {
         note(
-            "Messages for %s that were due from %s to %s can be missing, because the replicas cannot deliver them. Try again two minutes after they have arrived."
+            "Messages for %s that were due from %s to %s can be missing, because the replicas deliver them that late, or not at all. Try again two minutes after they have arrived."
                 .formatted(
-                    isOther ? "further targets" : PrintableText.quoted(target), due, range.from()));
+                    isOther ? "any target" : PrintableText.quoted(target), due, range.from()));
       }
     });
   }

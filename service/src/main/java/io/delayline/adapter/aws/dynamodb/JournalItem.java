@@ -57,7 +57,7 @@ final class JournalItem extends AbstractKeyedItem {
           Map.entry(JournalEntry.QueueLost.class, "loss"),
           Map.entry(JournalEntry.CopyAdopted.class, "copy"),
           Map.entry(JournalEntry.Overflow.class, "overflow"),
-          Map.entry(JournalEntry.Overdue.class, "overdue"),
+          Map.entry(JournalEntry.Overdue.class, "overdue1"),
           Map.entry(JournalEntry.Regrouped.class, "regrouped"),
           Map.entry(JournalEntry.PurgesRestored.class, "purges"));
 
@@ -204,7 +204,7 @@ final class JournalItem extends AbstractKeyedItem {
                   .map(time -> new JournalEntry.CopyAdopted(at, Instant.ofEpochMilli(time)))
                   .orElse(null);
           case "overflow" -> new JournalEntry.Overflow(at);
-          case "overdue" -> toOverdue(at);
+          case "overdue1" -> toOverdue(at);
           case "purges" -> new JournalEntry.PurgesRestored(at);
           default -> null;
         };

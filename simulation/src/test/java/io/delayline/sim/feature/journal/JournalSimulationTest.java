@@ -90,7 +90,27 @@ class JournalSimulationTest {
     SimulationRunner.withoutLogs(() -> s.run(3_850));
     assertThat(notes.get()).singleElement().asString().contains("'t0'", instant(70).toString());
 
-    SimulationRunner.withoutLogs(() -> s.run(4_100));
+    SimulationRunner.withoutLogs(() -> s.run(4_300));
+    assertThat(notes.get()).isEmpty();
+  }
+
+  @Test
+  void anExportOfAnyTargetIsIncompleteWhileTheReplicasWorkOffALongOutage() {
+    var s = new Scenario(0, ScenarioConfig.DEFAULT.replicas(1));
+    var cluster = s.env().cluster();
+    s.failCalls(20, 3_900, RemoteOperation.RECEIVE, CallFault.THROTTLE, 1);
+    new IdIndexWorkload(s.env(), SimEnvironment.DELAY_TOPIC, "t0")
+        .messageWithoutId(Placement.on(0, 10), 60);
+    Supplier<List<String>> notes =
+        () -> PendingWiring.export(cluster.ports(), _ -> {}).run("t1", null, _ -> {}).notes();
+
+    SimulationRunner.withoutLogs(() -> s.run(3_960));
+    assertThat(notes.get())
+        .singleElement()
+        .asString()
+        .contains("any target", instant(70).toString());
+
+    SimulationRunner.withoutLogs(() -> s.run(4_300));
     assertThat(notes.get()).isEmpty();
   }
 
