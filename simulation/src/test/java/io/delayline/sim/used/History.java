@@ -168,10 +168,6 @@ final class History {
         && message.fateAt(time.minus(AUDIT_RETENTION)) == Fate.DELIVERED;
   }
 
-  boolean hasOpenTransactionAt(Instant time) {
-    return transactions.contains(time);
-  }
-
   private void planStories() {
     tell(Story.PLAIN, AUDIT, 1, 10); // ages out
     tell(Story.PLAIN, AUDIT, 100, 120);
