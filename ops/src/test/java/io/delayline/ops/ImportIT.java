@@ -174,7 +174,7 @@ class ImportIT {
             }
             return api.answer(call);
           };
-      table.fault(pause.of("Query"));
+      table.fault(pause.of("ExecuteStatement"));
 
       String send = send(List.of(line(orders, "paused-id", "\"time\":\"3d\"")));
       assertThat(cli.run(0, send + " --if-absent")).contains("0 known, 1 absent");
