@@ -79,7 +79,6 @@ final class History {
   private final SimEnvironment env;
   private final Random random;
   private final List<PlannedMessage> messages = new ArrayList<>();
-  private final List<Instant> transactions = new ArrayList<>();
   private final Map<Instant, Set<String>> parked = new HashMap<>();
   private int ids;
 
@@ -344,7 +343,6 @@ final class History {
   private void planTransaction(int inspection) {
     var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, OWN_PARTITIONS);
     env.stalls().transaction(List.of(partition), 60 * inspection - 5, 60 * inspection + 3);
-    transactions.add(minute(inspection));
   }
 
   /** Draws from a range of at least four minutes, whose end is exclusive. */
