@@ -21,7 +21,7 @@ public final class CommandCostBenchmark {
   /** The other records follow this long after the delivery that {@code find} looks for. */
   private static final Duration AFTER_DELIVERY = Duration.ofSeconds(30);
 
-  private static final String ROW = "%-26s %-6s %6s %9s %11s %6s %10s %8s %8s  %s%n";
+  private static final String ROW = "%-26s %-6s %6s %9s %11s %6s %10s %8s  %s%n";
 
   private final CommandMeter meter;
   private final Path directory;
@@ -75,7 +75,6 @@ public final class CommandCostBenchmark {
         "Calls",
         "Read units",
         "Scan/s",
-        "Seconds",
         "Answer");
     askState("find, delivered", "delivered");
     askState("find, delivered after 1 s", "unindexed");
@@ -99,7 +98,7 @@ public final class CommandCostBenchmark {
   }
 
   private void askState(String question, String id) {
-    ask(question, "find $TARGET --id %s | grep -oE '^[A-Z_]{4,}'".formatted(id));
+    ask(question, "find $TARGET --id %s | grep -oE '^[A-Z_][A-Z_ ]{3,}'".formatted(id));
   }
 
   /** Runs a command with each build at each size. It must succeed, and print a short answer. */
@@ -120,7 +119,6 @@ public final class CommandCostBenchmark {
             cost.calls(),
             Math.round(cost.readUnits()),
             Math.round(cost.scanRate()),
-            "%.1f".formatted(cost.seconds()),
             answer.toString().strip().replaceAll("(?s).*[\"\n]", ""));
       }
     }

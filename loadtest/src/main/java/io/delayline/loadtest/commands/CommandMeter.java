@@ -33,13 +33,7 @@ final class CommandMeter implements AutoCloseable {
    *
    * @param scanRate the read units a second between the first and the last page of a scan, or 0
    */
-  record Cost(
-      long kafkaBytes,
-      long connections,
-      long calls,
-      double readUnits,
-      double scanRate,
-      double seconds) {}
+  record Cost(long kafkaBytes, long connections, long calls, double readUnits, double scanRate) {}
 
   private record ScanPage(long nanos, double units) {}
 
@@ -78,18 +72,16 @@ final class CommandMeter implements AutoCloseable {
       variables.put("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", Ports.HOST + ":" + kafka.port());
       long bytes = kafka.responseBytes();
       long connections = kafka.connections();
-      long start = System.nanoTime();
       command.accept(variables);
-      double seconds = (System.nanoTime() - start) / 1e9;
-      return takeCost(kafka.responseBytes() - bytes, kafka.connections() - connections, seconds);
+      return takeCost(kafka.responseBytes() - bytes, kafka.connections() - connections);
     }
   }
 
-  private synchronized Cost takeCost(long bytes, long connections, double seconds) {
+  private synchronized Cost takeCost(long bytes, long connections) {
     double scanned = pages.stream().skip(1).mapToDouble(ScanPage::units).sum();
     double scanRate =
         scanned == 0 ? 0 : scanned * 1e9 / (pages.getLast().nanos() - pages.getFirst().nanos());
-    var cost = new Cost(bytes, connections, calls, readUnits, scanRate, seconds);
+    var cost = new Cost(bytes, connections, calls, readUnits, scanRate);
     pages.clear();
     calls = 0;
     readUnits = 0;
