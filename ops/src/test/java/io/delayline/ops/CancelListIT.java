@@ -124,8 +124,9 @@ class CancelListIT {
 
       assertThat(result.at("/counts/TIMED_OUT").asInt()).isEqualTo(ids.size());
       assertThat(result.findValuesAsText("request")).hasSameSizeAs(ids).doesNotHaveDuplicates();
-      assertThat(cli.run(1, "cancel " + topic + " --id one --timeout 8s"))
-          .contains("the request is written");
+      var withProgress = cli.run("cancel " + topic + " --id one --timeout 8s");
+      assertThat(withProgress.exitCode()).isOne();
+      assertThat(withProgress.output()).contains("the request is written");
     }
   }
 
