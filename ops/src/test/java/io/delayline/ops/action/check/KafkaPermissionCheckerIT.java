@@ -19,10 +19,12 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs against a broker with ACLs enabled. */
+@Tag("slow")
 class KafkaPermissionCheckerIT {
   private static final Map<String, String> ACL_CONFIG =
       Map.of(
