@@ -5,8 +5,9 @@ import io.delayline.ops.action.send.SendCondition;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that read records from lines, and select among them. */
 final class SendInputOptions {
@@ -26,7 +27,9 @@ final class SendInputOptions {
       description =
           "Skip the lines before line N. Line numbers and the numbers of --id stay the same."
               + " Also turns off the check for an input that was sent before.")
-  private @Nullable Long fromLine;
+  private long fromLine = 1;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--if-absent",
@@ -46,7 +49,7 @@ final class SendInputOptions {
     if (Stream.of(lines, jsonl, count > 1).filter(given -> given).count() > 1) {
       throw new IllegalArgumentException("Give only one of --lines, --jsonl and --count.");
     }
-    if (fromLine != null && (fromLine < 1 || (fromLine > 1 && !hasLines()))) {
+    if (fromLine < 1 || (fromLine > 1 && !hasLines())) {
       throw new IllegalArgumentException(
           "--from-line counts from 1, and needs --lines or --jsonl.");
     }
@@ -65,7 +68,8 @@ final class SendInputOptions {
   }
 
   OptionalLong fromLine() {
-    return fromLine == null ? OptionalLong.empty() : OptionalLong.of(fromLine);
+    boolean isGiven = !spec.findOption("--from-line").originalStringValues().isEmpty();
+    return isGiven ? OptionalLong.of(fromLine) : OptionalLong.empty();
   }
 
   Optional<SendCondition> condition() {
