@@ -40,7 +40,7 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** Reaches a cluster with one admin client and one consumer, which connect on first use. */
+/** Reaches a cluster with one admin client and shared consumers, which connect on first use. */
 public final class KafkaCluster implements Cluster {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -51,6 +51,7 @@ public final class KafkaCluster implements Cluster {
   private final Lazy<ClusterAdmin> admin;
   private final Lazy<ClusterAdmin> consumerAdmin;
   private final KafkaReaders readers;
+  private final KafkaReaders uncommittedReaders;
   private final Duration timeout;
 
   /**
@@ -63,12 +64,13 @@ public final class KafkaCluster implements Cluster {
     this.admin = new Lazy<>(() -> new KafkaClientFactory(settings.get()).admin(TIMEOUT));
     this.consumerAdmin =
         new Lazy<>(() -> new KafkaClientFactory(asConsumer(settings.get())).admin(TIMEOUT));
-    this.readers =
-        new KafkaReaders(
-            settings,
-            () ->
-                (settings.get().consumer().equals(settings.get().admin()) ? admin : consumerAdmin)
-                    .get());
+    Supplier<ClusterAdmin> ofConsumers =
+        () ->
+            (settings.get().consumer().equals(settings.get().admin()) ? admin : consumerAdmin)
+                .get();
+    this.readers = new KafkaReaders(settings, ofConsumers, OperatorClients::committedConsumer);
+    this.uncommittedReaders =
+        new KafkaReaders(settings, ofConsumers, OperatorClients::uncommittedConsumer);
     this.timeout = TIMEOUT;
   }
 
@@ -79,6 +81,7 @@ public final class KafkaCluster implements Cluster {
     this.admin = shared.admin;
     this.consumerAdmin = shared.consumerAdmin;
     this.readers = shared.readers;
+    this.uncommittedReaders = shared.uncommittedReaders;
     this.timeout = timeout;
   }
 
@@ -272,12 +275,12 @@ public final class KafkaCluster implements Cluster {
 
   @Override
   public TopicReader reader() {
-    return readers.committed();
+    return readers.reader();
   }
 
   @Override
   public TopicReader uncommittedReader() {
-    return readers.uncommitted();
+    return uncommittedReaders.reader();
   }
 
   @Override
@@ -306,6 +309,7 @@ public final class KafkaCluster implements Cluster {
   @Override
   public void close() {
     readers.close();
+    uncommittedReaders.close();
     consumerAdmin.ifPresent(ClusterAdmin::close);
     admin.ifPresent(ClusterAdmin::close);
   }

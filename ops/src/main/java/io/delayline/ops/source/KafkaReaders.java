@@ -3,7 +3,6 @@ package io.delayline.ops.source;
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
-import io.delayline.adapter.kafka.OperatorClients;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -22,26 +21,26 @@ final class KafkaReaders implements AutoCloseable {
 
   private final Supplier<KafkaSettings> settings;
   private final Supplier<ClusterAdmin> admin;
+  private final Function<KafkaSettings, Consumer<byte[], byte[]>> factory;
   private final Deque<Consumer<byte[], byte[]>> idle = new ArrayDeque<>();
   private boolean isClosed;
 
   /**
    * @param admin has the consumers' credentials
    */
-  KafkaReaders(Supplier<KafkaSettings> settings, Supplier<ClusterAdmin> admin) {
+  KafkaReaders(
+      Supplier<KafkaSettings> settings,
+      Supplier<ClusterAdmin> admin,
+      Function<KafkaSettings, Consumer<byte[], byte[]>> factory) {
+    this.factory = factory;
     this.settings = settings;
     this.admin = admin;
   }
 
-  TopicReader committed() {
-    var consumer = takeIdle().orElseGet(() -> open(OperatorClients::committedConsumer));
+  TopicReader reader() {
+    var consumer = takeIdle().orElseGet(this::open);
     return new KafkaTopicReader(
         consumer, settings.get(), this::partitionCount, () -> keep(consumer));
-  }
-
-  TopicReader uncommitted() {
-    var consumer = open(OperatorClients::uncommittedConsumer);
-    return new KafkaTopicReader(consumer, settings.get(), this::partitionCount, consumer::close);
   }
 
   /** A consumer that has waited in the pool would miss the partitions that were added since. */
@@ -50,13 +49,13 @@ final class KafkaReaders implements AutoCloseable {
   }
 
   /** A consumer would report a wrong address only as a timeout of some later call. */
-  private <T> T open(Function<KafkaSettings, T> consumer) {
+  private Consumer<byte[], byte[]> open() {
     try {
       admin.get().clusterId();
     } catch (KafkaException e) {
       throw KafkaProblems.unavailable(settings.get(), "Connecting to Kafka", e);
     }
-    return consumer.apply(settings.get());
+    return factory.apply(settings.get());
   }
 
   private synchronized Optional<Consumer<byte[], byte[]>> takeIdle() {
