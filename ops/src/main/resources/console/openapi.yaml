@@ -668,8 +668,10 @@ components:
         promotesAfter: { type: string, format: date-time }
         promotionOverdue: { type: boolean }
         slice: { type: [string, 'null'], description: The object and byte range in the S3 tier. }
-        inferred: { type: boolean, description: The rows of a burst were not read. The message may be in another row or in S3. }
-        deletedFrom: { type: string, description: The delivery is inferred. This target has deleted records of its time. }
+        inferred:
+          { type: boolean, description: The rows of a burst were not read. The message may be in another row or in S3. }
+        deletedFrom:
+          { type: string, description: The delivery is inferred. This target has deleted records of its time. }
         unread: { type: string, description: The source that could not be searched. }
         inferredFrom: { type: string }
         overdue: { type: boolean }
