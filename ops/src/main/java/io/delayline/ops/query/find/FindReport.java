@@ -59,9 +59,16 @@ final class FindReport {
   private final Set<MessageFacts> shown = new LinkedHashSet<>();
   private final List<Entry> entries = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
+  private boolean isByPosition;
 
   FindReport(IdFacts id) {
     this.id = id;
+  }
+
+  /** Keeps a replaced record that has the due time of its replacement, because it was asked for. */
+  FindReport byPosition() {
+    isByPosition = true;
+    return this;
   }
 
   /** Adds messages, and after them their replacements. */
@@ -311,7 +318,7 @@ final class FindReport {
     Map<List<?>, MessageStatus> distinct = new LinkedHashMap<>();
     for (Entry entry : entries) {
       MessageStatus status = entry.status();
-      if (isReplacedByItsCopy(status)) {
+      if (!isByPosition && isReplacedByItsCopy(status)) {
         notes.add(MessageStatusText.replacedByCopy(status));
         continue;
       }

@@ -134,7 +134,8 @@ public record MessageFinder(FindSources sources, FindOptions options) {
     IdSelector selector = state.selector();
     var id = new IdFacts(sources, options, kafka, state, selector.key());
     if (selector.messageId().isPresent()) {
-      return findOne(id, selectedByDueTime(id, selector.messageId().get()), state.series());
+      return findOne(
+          new FindReport(id), selectedByDueTime(id, selector.messageId().get()), state.series());
     }
     return isIndexed
         ? findIndexed(id, shortDelays(state, written))
@@ -171,11 +172,11 @@ public record MessageFinder(FindSources sources, FindOptions options) {
   }
 
   private static FindResult findOne(
-      IdFacts id, MessageFacts message, Optional<StoredSeries> series) {
-    FindReport report = new FindReport(id).withMessages(List.of(message));
+      FindReport empty, MessageFacts message, Optional<StoredSeries> series) {
+    FindReport report = empty.withMessages(List.of(message));
     return report.build(
         series,
-        new EventHistory(id.key.topic(), message.id.delayId(), message.id.due()),
+        new EventHistory(message.shared.key.topic(), message.id.delayId(), message.id.due()),
         report.written());
   }
 
@@ -282,7 +283,7 @@ public record MessageFinder(FindSources sources, FindOptions options) {
         DerivedIds.parseRetryId(record.id().delayId())
             .filter(each -> each.application().equals(application));
     IdFacts id = factsOf(new IdSelector(topic, application, retry, record.due()));
-    return findOne(id, id.of(record), Optional.empty());
+    return findOne(new FindReport(id).byPosition(), id.of(record), Optional.empty());
   }
 
   private FindResult findDefinition(IndexEntry definition) {
