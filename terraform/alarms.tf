@@ -1,7 +1,7 @@
 # CloudWatch alarms. Each has a runbook, `ops/runbooks/<name>.md`.
 #
 # An alarm fires when `expression` (or its only metric) exceeds `threshold` (default 0) in `datapoints` of the last `periods` (default: one of 60 s).
-# Metrics without `from` are the relay's; see docs/metrics.md. AWS publishes most metrics only when they are non-zero, so sums
+# Metrics without `from` are the relay's; see docs/operator/metrics.md. AWS publishes most metrics only when they are non-zero, so sums
 # need FILL. FILL also turns a late data point into 0, so those alarms set `datapoints` below `periods`.
 # When the relay's metrics are missing, only `not-ready`, `metrics-missing`, `promotion-*` and those in task-alarms.tf fire.
 locals {

@@ -64,7 +64,7 @@ locals {
     local.rack_settings, var.settings, local.given, local.burst_settings,
   )
 
-  # The records per second that a new task delivers in its first burst, by CPU units; see docs/capacity.md.
+  # The records per second that a new task delivers in its first burst, by CPU units; see docs/operator/capacity.md.
   # A larger task gets the rate of the largest size that was measured.
   first_burst_rates = { 256 = 600, 512 = 5000, 1024 = 10000 }
   replica_rate      = lookup(local.first_burst_rates, var.cpu, max(values(local.first_burst_rates)...))

@@ -43,7 +43,7 @@ variable "kafka_bootstrap_servers" {
 variable "msk_cluster" {
   description = <<-END
     The MSK cluster, if it uses IAM authentication. Configure other authentication with `settings` and `secrets`. Without it, the IAM
-    policies do not cover Kafka; docs/security.md lists the ACLs.
+    policies do not cover Kafka; docs/operator/security.md lists the ACLs.
   END
   type        = object({ arn = string })
   default     = null
@@ -289,7 +289,7 @@ variable "scale_out_lag" {
 
 variable "settings" {
   description = <<-END
-    Additional environment variables of the relay; see docs/configuration.md. An image does not start with a setting of a later release,
+    Additional environment variables of the relay; see docs/operator/configuration.md. An image does not start with a setting of a later release,
     so add one after the upgrade, and remove it before a rollback.
   END
   type        = map(string)

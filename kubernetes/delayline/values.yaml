@@ -4,7 +4,7 @@
 # Required. The image that you have built from service/Dockerfile, with its tag or digest.
 image: ""
 
-# Environment variables; see docs/configuration.md. A change replaces the replicas one by one.
+# Environment variables; see docs/operator/configuration.md. A change replaces the replicas one by one.
 # AWS_REGION and DELAYLINE_KAFKA_BOOTSTRAP_SERVERS are required, here or in `secrets`.
 settings: {}
 #  AWS_REGION: eu-central-1
@@ -19,7 +19,7 @@ secrets: {}
 # After `kubectl scale`, Helm 4 upgrades only with --force-conflicts.
 replicas: 2
 
-# 60 % of the memory limit is heap. docs/capacity.md gives the rate for each size.
+# 60 % of the memory limit is heap. docs/operator/capacity.md gives the rate for each size.
 # Unless you set DELAYLINE_REPLICA_RATE, the CPU request determines it: 10000 from 1 CPU, 5000 from 500m, and 600 below that.
 resources:
   requests: {cpu: 1, memory: 2Gi}

@@ -33,7 +33,7 @@ def terraform_local(name: str) -> dict[str, str]:
 
 
 def example_of_the_manual() -> str:
-    return str(re.findall(r"(?s)```yaml\n(.*?)```", (ROOT / "docs/kubernetes.md").read_text())[0])
+    return str(re.findall(r"(?s)```yaml\n(.*?)```", (ROOT / "docs/operator/kubernetes.md").read_text())[0])
 
 
 class ValuesTest(unittest.TestCase):

@@ -30,7 +30,7 @@ settings = {
   DELAYLINE_CANCEL = "packed"
 
   # Find and cancel by id alone: 0.75 USD per million messages with a delay-id, and more CPU. A list of targets limits the index to them.
-  # Leave out the targets that you cancel by due time: see docs/capacity.md.
+  # Leave out the targets that you cancel by due time: see docs/operator/capacity.md.
   DELAYLINE_ID_INDEX = "on"
 
   # Saves SQS requests under load. With records of 1 KB, one SQS message then holds all that the S3 tier promotes together for a second.

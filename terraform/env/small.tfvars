@@ -1,4 +1,4 @@
-# A trial or a light load, with the features of `delayline dev` except history. docs/capacity.md gives its cost.
+# A trial or a light load, with the features of `delayline dev` except history. docs/operator/capacity.md gives its cost.
 # To take a trial into production, keep its state and `name`, and copy the other lines from prod.tfvars.
 
 # Replace with your Kafka cluster and network

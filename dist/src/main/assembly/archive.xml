@@ -73,8 +73,9 @@
       <includes>
         <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
-        <include>docs/*.md</include>
-        <include>docs/*.png</include>
+        <include>docs/README.md</include>
+        <include>docs/*/*.md</include>
+        <include>docs/*/*.png</include>
         <include>ops/runbooks/*.md</include>
         <include>service/events.schema.json</include>
         <include>examples/README.md</include>

@@ -66,7 +66,7 @@ function App() {
     ${query.value && h(TopicSuggestions, {})}
     <footer>
       ${query.value && `Topic ${query.value.delayTopics.join(', ')} · Table ${query.value.table} · `}
-      ${[link('/manual/docs/console.md', 'Manual'), ' · ', link('/openapi.yaml', 'OpenAPI')]}
+      ${[link('/manual/docs/operator/console.md', 'Manual'), ' · ', link('/openapi.yaml', 'OpenAPI')]}
     </footer>
   `;
 }

@@ -21,7 +21,7 @@ export function Purges() {
   if (!query.error && !query.value?.purges.length) return null;
   return panel(
     'Purges',
-    link('/manual/docs/purge.md#list-and-undo', 'How to undo a purge'),
+    link('/manual/docs/operator/purge.md#list-and-undo', 'How to undo a purge'),
     loaded(query, ({ purges }) => [
       hint('Messages that were written in these ranges are dropped when they are due.'),
       table(purges, [

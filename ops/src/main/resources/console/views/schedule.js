@@ -174,7 +174,7 @@ function bursts({ replicas, recordsPerSecond, bursts }, hasOverdue) {
     ...warnings,
     hint([
       `${capacity} cannot deliver these within 2 s.${more} `,
-      link('/manual/docs/operations.md#scaling', 'How to scale'),
+      link('/manual/docs/operator/operations.md#scaling', 'How to scale'),
     ]),
   ];
 }

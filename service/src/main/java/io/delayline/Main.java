@@ -11,7 +11,7 @@ import io.delayline.runtime.ConfigurationException;
 public final class Main {
   private Main() {}
 
-  /** Runs the command line (see docs/cli.md) and exits with its code. */
+  /** Runs the command line (see docs/operator/cli.md) and exits with its code. */
   public static void main(String[] args) {
     ConfigReader reader =
         new ConfigReader(Runtime.getRuntime().maxMemory(), KafkaSettings::lockReason);

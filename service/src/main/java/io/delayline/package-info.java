@@ -1,4 +1,4 @@
-/** The entry point of the relay. See docs/architecture.md for the path of a record. */
+/** The entry point of the relay. See docs/maintainer/architecture.md for the path of a record. */
 @NullMarked
 package io.delayline;
 

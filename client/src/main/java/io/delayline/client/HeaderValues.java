@@ -50,7 +50,7 @@ final class HeaderValues {
     return zone.getId();
   }
 
-  /** The relay's function, which docs/headers.md defines. */
+  /** The relay's function, which docs/developer/headers.md defines. */
   static Duration spreadOffset(String topic, String id, Duration window) {
     try {
       byte[] hash =

@@ -53,7 +53,7 @@ class PythonSnippetsIT {
           DuplicateFilter.messageKeyOf(record).orElse("None"));
     }
 
-    assertThat(evaluate("clients.md", "message_key", expected.keySet()))
+    assertThat(evaluate("developer/clients.md", "message_key", expected.keySet()))
         .containsExactlyElementsOf(expected.values());
   }
 
@@ -71,7 +71,7 @@ class PythonSnippetsIT {
               .collect(joining(" ")));
     }
 
-    assertThat(evaluate("clients.md", "headers_for_retry", expected.keySet()))
+    assertThat(evaluate("developer/clients.md", "headers_for_retry", expected.keySet()))
         .containsExactlyElementsOf(expected.values());
   }
 
@@ -87,7 +87,7 @@ class PythonSnippetsIT {
       }
     }
 
-    assertThat(evaluate("headers.md", "spread_seconds", expected.keySet()))
+    assertThat(evaluate("developer/headers.md", "spread_seconds", expected.keySet()))
         .containsExactlyElementsOf(expected.values());
   }
 

@@ -58,7 +58,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs every command with exactly the ACLs and the settings of docs/security.md. */
+/** Runs every command with exactly the ACLs and the settings of docs/operator/security.md. */
 @Tag("slow")
 @ExtendWith(SoftAssertionsExtension.class)
 class KafkaAclsIT {

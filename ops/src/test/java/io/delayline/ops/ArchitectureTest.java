@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds the layers of docs/ops-design.md. */
+/** Holds the layers of docs/maintainer/ops-design.md. */
 class ArchitectureTest {
   private static final String ROOT = "io.delayline.ops.";
 

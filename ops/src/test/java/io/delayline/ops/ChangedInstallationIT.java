@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Starts real replicas with settings that would strand, repeat or misdeliver messages, and follows
- * the advice that they give. See "Changing an installation" in docs/deployment.md.
+ * the advice that they give. See "Changing an installation" in docs/operator/deployment.md.
  */
 class ChangedInstallationIT extends AbstractInstallationScenario {
   ChangedInstallationIT(OpsTestDeployment deployment) {

@@ -105,7 +105,7 @@ final class MotoAccount implements AutoCloseable {
           "AWS_DEFAULT_REGION", // read by AWS CLI v1
           "eu-central-1",
           "AWS_REGION",
-          "eu-central-1", // as in docs/operations.md
+          "eu-central-1", // as in docs/operator/operations.md
           "NAME",
           NAME);
     } catch (IOException e) {
@@ -113,7 +113,7 @@ final class MotoAccount implements AutoCloseable {
     }
   }
 
-  /** Returns the variables exported by the shell setup in docs/operations.md. */
+  /** Returns the variables exported by the shell setup in docs/operator/operations.md. */
   private static Map<String, String> exported(BashRunner shell) {
     BashRunner.ScriptResult settings = shell.run("eval \"$(delayline settings)\"; env");
     assertThat(settings.exitCode()).as(settings.output()).isZero();

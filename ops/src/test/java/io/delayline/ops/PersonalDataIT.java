@@ -21,7 +21,9 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/** Follows "Personal data" in docs/security.md, and compares its times with the table's. */
+/**
+ * Follows "Personal data" in docs/operator/security.md, and compares its times with the table's.
+ */
 @Tag("slow")
 @ExtendWith(OpsTestDeployment.DeploymentResolver.class)
 class PersonalDataIT {

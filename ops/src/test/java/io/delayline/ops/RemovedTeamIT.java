@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Follows "Removing a team" in docs/security.md. */
+/** Follows "Removing a team" in docs/operator/security.md. */
 @Tag("slow")
 @ExtendWith(OpsTestDeployment.DeploymentResolver.class)
 class RemovedTeamIT {

@@ -59,7 +59,7 @@ class RunbooksIT {
 
   @TestFactory
   Stream<DynamicTest> commandsRunAsWritten() {
-    Runbook operations = Runbook.read(BashRunner.root().resolve("docs/operations.md"));
+    Runbook operations = Runbook.read(BashRunner.root().resolve("docs/operator/operations.md"));
     return Stream.concat(Stream.of(operations), Runbook.all().stream())
         .map(page -> DynamicTest.dynamicTest(page.name(), () -> run(page)));
   }

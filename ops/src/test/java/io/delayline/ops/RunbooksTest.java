@@ -23,14 +23,14 @@ class RunbooksTest {
           assertThat(runbook.commands()).as(runbook.name()).isNotEmpty();
           assertThat(runbook.text())
               .as("link to the shell setup that the commands need")
-              .contains("docs/operations.md#shell-setup");
+              .contains("docs/operator/operations.md#shell-setup");
         });
   }
 
   @Test
   void runbooksNeedNoCheckout() {
     var script = Pattern.compile("(?m)(^|[ `(])((ops|localstack|loadtest)/\\w|terraform/start)");
-    Runbook operations = Runbook.read(BashRunner.root().resolve("docs/operations.md"));
+    Runbook operations = Runbook.read(BashRunner.root().resolve("docs/operator/operations.md"));
 
     assertThat(Runbook.all())
         .allSatisfy(page -> assertThat(page.text()).doesNotContainPattern(script));

@@ -11,14 +11,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 
-/** The ACLs and the example settings of docs/security.md. */
+/** The ACLs and the example settings of docs/operator/security.md. */
 record SecurityPage(String text) {
   /** One operation of a row in the table of ACLs. */
   record Grant(String principal, String resource, AclOperation operation) {}
 
   static SecurityPage read() {
     try {
-      return new SecurityPage(Files.readString(BashRunner.root().resolve("docs/security.md")));
+      return new SecurityPage(
+          Files.readString(BashRunner.root().resolve("docs/operator/security.md")));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -14,7 +14,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Follows "A second environment" in docs/deployment.md, and makes the mistakes that it names. */
+/**
+ * Follows "A second environment" in docs/operator/deployment.md, and makes the mistakes that it
+ * names.
+ */
 class SharedResourcesIT extends AbstractInstallationScenario {
   SharedResourcesIT(OpsTestDeployment deployment) {
     super(deployment);

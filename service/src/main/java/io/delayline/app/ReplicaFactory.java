@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The composition root: builds one replica from the stages in docs/architecture.md.
+ * The composition root: builds one replica from the stages in docs/maintainer/architecture.md.
  *
  * <pre>
  * delay topic → intake ─┬─────────────────────────────────────────┬→ delivery → target topic

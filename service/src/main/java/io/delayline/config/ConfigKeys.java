@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** All settings. The parser, {@code --help} and docs/configuration.md are driven by this table. */
+/**
+ * All settings. The parser, {@code --help} and docs/operator/configuration.md are driven by this
+ * table.
+ */
 final class ConfigKeys {
   /** The deduplication interval of SQS FIFO queues. */
   private static final Duration DEDUPLICATION = ofMinutes(5);

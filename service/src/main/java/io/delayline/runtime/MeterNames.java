@@ -4,7 +4,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The name and description of every meter. docs/metrics.md is generated from this class. */
+/**
+ * The name and description of every meter. docs/operator/metrics.md is generated from this class.
+ */
 public final class MeterNames {
   private static final Map<String, String> DESCRIPTIONS = new ConcurrentHashMap<>();
 

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the read-only health, metrics and API routes (see docs/metrics.md). Each request runs on
- * its own virtual thread.
+ * Serves the read-only health, metrics and API routes (see docs/operator/metrics.md). Each request
+ * runs on its own virtual thread.
  */
 public final class StatusHttpServer implements AutoCloseable {
   /**

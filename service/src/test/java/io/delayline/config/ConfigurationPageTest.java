@@ -15,7 +15,7 @@ class ConfigurationPageTest {
       page.append("\n\n| Setting | Default | Description |\n|---|---|---|\n");
       section.keys().forEach(key -> page.append(row(key)).append('\n'));
     }
-    GeneratedDocs.assertCurrent("configuration.md", page.toString());
+    GeneratedDocs.assertCurrent("operator/configuration.md", page.toString());
   }
 
   private static String row(ConfigKey<?> key) {

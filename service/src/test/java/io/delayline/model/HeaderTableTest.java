@@ -69,7 +69,7 @@ class HeaderTableTest {
   void theManualDescribesEveryHeaderThatProducersMaySet() throws IOException {
     Set<String> described =
         Pattern.compile("delay-[a-z-]+")
-            .matcher(Files.readString(Path.of("../docs/headers.md")))
+            .matcher(Files.readString(Path.of("../docs/developer/headers.md")))
             .results()
             .map(match -> match.group())
             .collect(Collectors.toSet());
@@ -78,7 +78,7 @@ class HeaderTableTest {
             HeaderNames.STORED.stream()
                 .filter(
                     name -> !described.contains(name) && !HeaderProperty.INTERNAL.appliesTo(name)))
-        .as("Describe these headers in docs/headers.md")
+        .as("Describe these headers in docs/developer/headers.md")
         .isEmpty();
   }
 

@@ -118,7 +118,7 @@ class ApplicationTestRelayIT {
     Awaitility.await().atMost(TIMEOUT).until(() -> values(target).equals(List.of("soon")));
   }
 
-  /** Follows "By due time" in docs/cancellation.md, without the id index. */
+  /** Follows "By due time" in docs/developer/cancellation.md, without the id index. */
   @Test
   void cancelsWithAStoredHandleButNotWithAWrongDueTime() throws Exception {
     var records = new DelayedRecordFactory("delay");

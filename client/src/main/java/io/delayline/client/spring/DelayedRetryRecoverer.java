@@ -112,7 +112,8 @@ public final class DelayedRetryRecoverer implements ConsumerRecordRecoverer {
                   + " is serialized again, so it can lose fields or be encoded twice. To keep its"
                   + " bytes, consume keys and values with ByteArrayDeserializer, read the values"
                   + " with a message converter, and give DelayedRetryRecoverer a template with"
-                  + " ByteArraySerializer. See \"Spring\" in Delayline's docs/clients.md.");
+                  + " ByteArraySerializer. See \"Spring\" in Delayline's"
+                  + " docs/developer/clients.md.");
     }
   }
 

@@ -97,7 +97,7 @@ class JsonRetryIT {
   void runsTheCodeThatTheManualShows() throws Exception {
     Matcher block =
         Pattern.compile("```java\n(@Bean\nDefaultErrorHandler[^`]*)```")
-            .matcher(Files.readString(Path.of("../docs/clients.md")));
+            .matcher(Files.readString(Path.of("../docs/developer/clients.md")));
 
     assertThat(block.find()).isTrue();
     assertThat(

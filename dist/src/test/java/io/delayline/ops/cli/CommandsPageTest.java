@@ -14,7 +14,7 @@ class CommandsPageTest {
             .map(CommandsPageTest::row)
             .collect(Collectors.joining());
 
-    GeneratedDocs.assertCurrent("cli.md", "| Command | Purpose |\n|---|---|\n" + rows);
+    GeneratedDocs.assertCurrent("operator/cli.md", "| Command | Purpose |\n|---|---|\n" + rows);
   }
 
   private static String row(CommandLine command) {

@@ -19,7 +19,7 @@ record ManualPage(String name, String text) {
     files.add(Released.REPOSITORY.resolve("README.md"));
     files.add(Released.REPOSITORY.resolve("CONTRIBUTING.md"));
     for (String folder : List.of("docs", "ops/runbooks")) {
-      try (Stream<Path> entries = Files.list(Released.REPOSITORY.resolve(folder))) {
+      try (Stream<Path> entries = Files.walk(Released.REPOSITORY.resolve(folder))) {
         entries.filter(file -> file.toString().endsWith(".md")).sorted().forEach(files::add);
       }
     }

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Runs a consumer that retries failed records without the client, as docs/clients.md describes. */
+/**
+ * Runs a consumer that retries failed records without the client, as docs/developer/clients.md
+ * describes.
+ */
 @ExtendWith(SharedWorldExtension.class)
 @ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ)
 class RetryIT {

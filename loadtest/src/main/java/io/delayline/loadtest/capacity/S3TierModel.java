@@ -13,7 +13,8 @@ import io.delayline.runtime.Tuning;
 import java.util.Optional;
 
 /**
- * Models the S3 tier for a steady flow of parked records. See docs/features.md for the terms.
+ * Models the S3 tier for a steady flow of parked records. See docs/maintainer/features.md for the
+ * terms.
  *
  * @param perSecond parked records of all replicas; positive
  */

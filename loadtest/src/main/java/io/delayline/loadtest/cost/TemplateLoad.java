@@ -6,7 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A load of docs/capacity.md: records of 1,000 incompressible bytes that are due within a week.
+ * A load of docs/operator/capacity.md: records of 1,000 incompressible bytes that are due within a
+ * week.
  *
  * @param cancelledPercent if positive, all records have ids
  * @param period the time after which the calls of the relay repeat

@@ -44,7 +44,7 @@ record RecoverDrill(Map<String, String> overrides) implements Drill {
 
   @Override
   public String description() {
-    return "The queue is lost, and then the table; follows docs/recovery.md.";
+    return "The queue is lost, and then the table; follows docs/operator/recovery.md.";
   }
 
   @Override

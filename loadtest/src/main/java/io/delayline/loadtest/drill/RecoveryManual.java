@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Runs the commands of one section of docs/recovery.md in order. The emulators have neither ECS nor
- * backups, so this class carries out the {@code aws} commands itself.
+ * Runs the commands of one section of docs/operator/recovery.md in order. The emulators have
+ * neither ECS nor backups, so this class carries out the {@code aws} commands itself.
  *
  * @param settings of the replicas. Only the dry run gets them, because it has neither the table nor
  *     the copy to take them from.
@@ -77,7 +77,7 @@ record RecoveryManual(
   }
 
   private static List<String> commands(String section) {
-    Path page = Directories.local().resolve("../../docs/recovery.md").normalize();
+    Path page = Directories.local().resolve("../../docs/operator/recovery.md").normalize();
     try {
       String text =
           Stream.of(Files.readString(page).split("(?m)^## "))

@@ -3,7 +3,7 @@ package io.delayline.loadtest.recovery;
 import io.delayline.ops.base.terminal.CommandRunner;
 import picocli.CommandLine.Command;
 
-/** {@code loadtest/recovery}: measures the two procedures of docs/recovery.md. */
+/** {@code loadtest/recovery}: measures the two procedures of docs/operator/recovery.md. */
 @Command(
     name = "loadtest/recovery",
     usageHelpAutoWidth = true,

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The bills in docs/capacity.md and in the README are those that the model prints. */
+/** The bills in docs/operator/capacity.md and in the README are those that the model prints. */
 class CapacityPageTest {
-  private static final String PAGE = "docs/capacity.md";
+  private static final String PAGE = "docs/operator/capacity.md";
   private static final String EXAMPLE =
       "(?s)\nloadtest/capacity --tfvars (\\S+) (.*?)\\\\\n(.*?)\n";
   private static final String ROW =
@@ -79,7 +79,8 @@ class CapacityPageTest {
 
   @Test
   void theEstimateWithoutPacksIsThatOfTheModel() throws IOException {
-    String rate = find("docs/measurements.md", "the model estimates (\\d+)").getFirst().group(1);
+    String rate =
+        find("docs/maintainer/measurements.md", "the model estimates (\\d+)").getFirst().group(1);
 
     assertIsTheModelsRate(rate, "--parked-for 2m --delays 1 --indexed 100 --cancelled 90");
   }

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * One run of {@code delayline recover}. It skips a message only on positive evidence, and stores
- * every other one again; docs/features.md has the argument. Call each restoring method once, in the
- * order below.
+ * every other one again; docs/maintainer/features.md has the argument. Call each restoring method
+ * once, in the order below.
  */
 public sealed interface Recovery permits QueueRecovery, FullComparison {
   /**

@@ -11,10 +11,16 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pages and headings that released alarms and consoles link to still exist. */
+/**
+ * The pages and headings that released alarms and consoles link to still exist. A runbook must keep
+ * its path, because alarms contain it. A console serves its own copy of the manual, so the pages
+ * that it linked to in docs/ are looked up in docs/operator/.
+ */
 class ReleasedLinksTest {
   static List<String> links() {
-    return Released.linesOfAllReleases("interface/links.txt");
+    return Released.linesOfAllReleases("interface/links.txt").stream()
+        .map(link -> link.replaceFirst("^docs/(?=[^/]+$)", "docs/operator/"))
+        .toList();
   }
 
   @ParameterizedTest

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Builds the headers of delivered and dead-lettered records. See docs/headers.md. */
+/** Builds the headers of delivered and dead-lettered records. See docs/developer/headers.md. */
 public final class OutgoingHeaders {
   private OutgoingHeaders() {}
 

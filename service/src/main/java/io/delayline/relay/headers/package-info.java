@@ -1,6 +1,6 @@
 /**
  * Parses the {@code delay-*} control headers into a message or a rejection. {@link MessageDecoder}
- * is the entry point; docs/headers.md describes the contract.
+ * is the entry point; docs/developer/headers.md describes the contract.
  */
 @NullMarked
 package io.delayline.relay.headers;

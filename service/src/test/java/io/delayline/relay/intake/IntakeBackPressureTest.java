@@ -68,7 +68,8 @@ class IntakeBackPressureTest {
 
   /**
    * In the worst case, a full poll follows the last record before the pause. The remaining quarter
-   * of a limit must be larger than that, which is why docs/limits.md asks for more than 2,000.
+   * of a limit must be larger than that, which is why docs/operator/limits.md asks for more than
+   * 2,000.
    */
   @ParameterizedTest
   @CsvSource({"2001, 10000, true", "20000, 2001, true", "1996, 10000, false", "20000, 1996, false"})

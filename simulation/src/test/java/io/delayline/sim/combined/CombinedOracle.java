@@ -27,7 +27,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Holds a {@link CombinedRun} to docs/guarantees.md. All times are in seconds. */
+/** Holds a {@link CombinedRun} to docs/developer/guarantees.md. All times are in seconds. */
 record CombinedOracle(
     SimEnvironment env,
     CombinedSettings settings,

@@ -30,7 +30,10 @@ public final class CombinedRun {
   /** How long a run goes on while work remains. The oracle checks the lateness of that work. */
   private static final double OVERTIME = 400;
 
-  /** Payloads and markers outlive rows and index entries by this time; see docs/storage.md. */
+  /**
+   * Payloads and markers outlive rows and index entries by this time; see
+   * docs/maintainer/storage.md.
+   */
   private static final Duration LONGER_TTL = Duration.ofDays(15);
 
   private final long seed;

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Follows "Turning features on and off" in docs/deployment.md under load. Each deployment restarts
- * one replica after the other, so that both configurations run side by side.
+ * Follows "Turning features on and off" in docs/operator/deployment.md under load. Each deployment
+ * restarts one replica after the other, so that both configurations run side by side.
  */
 @ExtendWith(MutedLogs.class)
 class RolloutSimulationTest {

@@ -183,7 +183,7 @@ class RecoverySimulationTest {
   /**
    * Sends whose responses are lost for many minutes can fill the queue with duplicates. Beyond
    * 10,000 waiting messages, a replica returns some with a delay of up to 15 minutes, as
-   * docs/limits.md says. They must still arrive.
+   * docs/operator/limits.md says. They must still arrive.
    */
   private static void awaitRequeuedMessages(Scenario s) {
     if (s.env().queue().mostInFlight() >= 10_000) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Identifies the record in a dead letter without using the dead letter's position.
  *
  * @param hash covers the record's origin, timestamp and content. Resend markers store it, so it
- *     must not change; docs/storage.md describes it.
+ *     must not change; docs/maintainer/storage.md describes it.
  * @param written when the record was written, or its original if it is a copy of a request; empty
  *     if the dead letter does not say
  * @param key the target and the {@code delay-id}, if the record has both

@@ -155,7 +155,7 @@ class ResendMarkersTest {
     assertThat(dismissal(letter)).usingRecursiveComparison().isEqualTo(expected);
   }
 
-  /** The fixture's hashes were computed from docs/storage.md, without this code. */
+  /** The fixture's hashes were computed from docs/maintainer/storage.md, without this code. */
   @Test
   void readEveryStoredForm() throws IOException {
     appendFixture("resend-markers-v1.jsonl");

@@ -19,7 +19,8 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /**
  * The table item that holds the whole definition of a series. It is separate from the index entry
- * and the list item, because claims and sweeps are billed by item size. See docs/storage.md.
+ * and the list item, because claims and sweeps are billed by item size. See
+ * docs/maintainer/storage.md.
  */
 final class DefinitionItem extends AbstractKeyedItem {
   static final TableSchema<DefinitionItem> SCHEMA =

@@ -18,7 +18,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.GetItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 
-/** Stores all purge rules in one item, which docs/storage.md describes. Thread-safe. */
+/** Stores all purge rules in one item, which docs/maintainer/storage.md describes. Thread-safe. */
 record DynamoPurgeStore(DynamoCaller calls) implements PurgeStore {
   private static final long VERSION = 1;
 

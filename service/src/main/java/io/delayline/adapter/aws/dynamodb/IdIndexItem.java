@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /**
  * The table item that holds one entry of the id index or of the {@link SeriesList}. See
- * docs/storage.md.
+ * docs/maintainer/storage.md.
  */
 final class IdIndexItem extends AbstractKeyedItem {
   static final TableSchema<IdIndexItem> SCHEMA =

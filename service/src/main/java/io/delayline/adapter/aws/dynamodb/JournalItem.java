@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.enhanced.dynamodb.TableSchema;
 
-/** The table item that holds a {@link JournalEntry}. See docs/storage.md. */
+/** The table item that holds a {@link JournalEntry}. See docs/maintainer/storage.md. */
 final class JournalItem extends AbstractKeyedItem {
   static final TableSchema<JournalItem> SCHEMA =
       new ItemSchemaBuilder<>(JournalItem.class, JournalItem::new)

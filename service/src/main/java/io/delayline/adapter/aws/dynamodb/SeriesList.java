@@ -15,7 +15,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /**
  * The keys of the items that list the running series. Each item is a copy of its definition's index
- * entry, without the state. See docs/storage.md.
+ * entry, without the state. See docs/maintainer/storage.md.
  */
 final class SeriesList {
   /** The order in which DynamoDB returns the items of one partition key. */

@@ -5,7 +5,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /**
  * The table's attribute names and reserved keys, with factories for attribute values. No reserved
- * partition key or prefix can collide with a row's due key. See docs/storage.md.
+ * partition key or prefix can collide with a row's due key. See docs/maintainer/storage.md.
  */
 public final class TableAttributes {
   /** The partition key (S): a row's due key, or a reserved key such as {@link #CONTROL}. */

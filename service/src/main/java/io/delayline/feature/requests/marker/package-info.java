@@ -1,6 +1,6 @@
 /**
  * The stored model of cancellation: markers, the packs that hold many of them, their places in the
- * table, and their encodings. docs/storage.md describes the items.
+ * table, and their encodings. docs/maintainer/storage.md describes the items.
  */
 @NullMarked
 package io.delayline.feature.requests.marker;

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Renders the reference table of docs/metrics.md. terraform/tests/alarms parses its rows. */
+/**
+ * Renders the reference table of docs/operator/metrics.md. terraform/tests/alarms parses its rows.
+ */
 final class MetricsPage {
   private MetricsPage() {}
 

@@ -16,6 +16,6 @@ class MetricsPageTest {
         "CloudWatch receives %d metrics at all times, and up to %d more."
             .formatted(always, MetricsPage.maxMetricCount(METRICS) - always);
     GeneratedDocs.assertCurrent(
-        "metrics.md", count + "\n\n" + MetricsPage.table(DeclaredMeters.names(), METRICS));
+        "operator/metrics.md", count + "\n\n" + MetricsPage.table(DeclaredMeters.names(), METRICS));
   }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DynamoStoresTest {
   private final TestTable table = new TestTable();
 
-  /** The example of docs/testing.md. */
+  /** The example of docs/maintainer/testing.md. */
   @Test
   void aWriteWhoseResponseIsLostTakesEffect() {
     table.fail(TableCall.RAISE_WATERMARK, FakeDelayQueue.CallFault.LOST_RESPONSE);

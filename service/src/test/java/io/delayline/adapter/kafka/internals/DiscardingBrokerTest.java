@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
 
-/** What docs/security.md says about the warm-up's port. */
+/** What docs/operator/security.md says about the warm-up's port. */
 class DiscardingBrokerTest {
   @Test
   void listensOnLoopbackUntilItIsClosed() throws IOException {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which series each sweep reads. The simulation tests what it does with them. */
 class SeriesSweepTest {
-  /** The number that docs/limits.md promises. */
+  /** The number that docs/operator/limits.md promises. */
   private static final int LIMIT = 50_000;
 
   /** Lists series with consecutive numbers, and notes whose states are read. */

@@ -196,7 +196,7 @@ class RepeatedRecordSimulationTest {
     assertThat(violations()).isEmpty();
   }
 
-  /** A limit in docs/limits.md: the next replica does not know that the wait has ended. */
+  /** A limit in docs/operator/limits.md: the next replica does not know that the wait has ended. */
   @Test
   void aRepeatThatTheMaxWaitReleasesCanBeReportedAsCancelled() {
     var impatient = new Scenario(0, ShopLoad.CONFIG.with("CANCEL_MAX_WAIT", "20s"));

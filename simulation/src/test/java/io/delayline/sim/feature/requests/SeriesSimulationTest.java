@@ -697,7 +697,7 @@ public class SeriesSimulationTest {
 
   /**
    * The stop overtakes the backfill. The replacement waits, and so the old series continues. The
-   * limits are the lowest that docs/limits.md allows for a backfill.
+   * limits are the lowest that docs/operator/limits.md allows for a backfill.
    */
   @Test
   void aBackfillDelaysNeitherASeriesNorItsReplacement() {

@@ -1,8 +1,9 @@
 package io.delayline.sim.harness.fault;
 
 /**
- * Something for which docs/guarantees.md and docs/limits.md allows lateness, between two times in
- * seconds. A run's disruptions are what was done to the relay, never what the relay made of it.
+ * Something for which docs/developer/guarantees.md and docs/operator/limits.md allows lateness,
+ * between two times in seconds. A run's disruptions are what was done to the relay, never what the
+ * relay made of it.
  */
 public record Disruption(Cause cause, double from, double to) {
   /** The rows of the manual's table of failures. */

@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Accepts a dead letter only if the run has given its record the cause that docs/headers.md lists
- * for its reason. Any other dead letter is a record that its target never gets.
+ * Accepts a dead letter only if the run has given its record the cause that
+ * docs/developer/headers.md lists for its reason. Any other dead letter is a record that its target
+ * never gets.
  */
 public final class DeadLetterOracle {
   private final SimEnvironment env;

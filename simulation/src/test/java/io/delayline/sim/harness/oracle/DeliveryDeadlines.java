@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Judges whether the records of a run were late, by the table of failures in docs/guarantees.md or
- * by a scenario's {@link ScriptedBounds}. In the table, an unavailable or slow service excuses only
- * the records that need it. All times are in seconds.
+ * Judges whether the records of a run were late, by the table of failures in
+ * docs/developer/guarantees.md or by a scenario's {@link ScriptedBounds}. In the table, an
+ * unavailable or slow service excuses only the records that need it. All times are in seconds.
  */
 public final class DeliveryDeadlines {
   private final SimEnvironment env;

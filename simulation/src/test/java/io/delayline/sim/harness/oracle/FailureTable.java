@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The lateness that the table of failures in docs/guarantees.md and docs/limits.md allows. All
- * times are in seconds.
+ * The lateness that the table of failures in docs/developer/guarantees.md and
+ * docs/operator/limits.md allows. All times are in seconds.
  */
 record FailureTable(List<Disruption> disruptions) {
   FailureTable {

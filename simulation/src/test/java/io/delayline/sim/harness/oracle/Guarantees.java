@@ -1,8 +1,8 @@
 package io.delayline.sim.harness.oracle;
 
 /**
- * The bounds of docs/guarantees.md and docs/limits.md, in seconds. No oracle has a bound of its
- * own.
+ * The bounds of docs/developer/guarantees.md and docs/operator/limits.md, in seconds. No oracle has
+ * a bound of its own.
  */
 public final class Guarantees {
   /** The lateness without any failure. */

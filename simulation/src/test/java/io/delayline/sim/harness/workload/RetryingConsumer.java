@@ -26,9 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An application consumer that fails on some records and requests retries as docs/clients.md
- * describes: it writes the record back with its headers and the policy name. It deduplicates by
- * message id.
+ * An application consumer that fails on some records and requests retries as
+ * docs/developer/clients.md describes: it writes the record back with its headers and the policy
+ * name. It deduplicates by message id.
  */
 public final class RetryingConsumer implements SimLedger.OutputListener {
   /** The retry policy. At scaled times its steps use the delivery timer, SQS and DynamoDB. */

@@ -52,7 +52,7 @@ class ReadAheadSimulationTest {
     assertThat(s.env().cancelResults().isCancelled(cancelled)).isTrue();
   }
 
-  /** docs/limits.md promises this. With limits of 1,600, some seeds are 4 s late. */
+  /** docs/operator/limits.md promises this. With limits of 1,600, some seeds are 4 s late. */
   @ScenarioTest
   void limitsAbove2000LeaveRoomForShortDelays(ScenarioRun run) {
     Scenario s =
