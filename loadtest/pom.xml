@@ -32,11 +32,6 @@
       <artifactId>delayline-testkit</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.delayline</groupId>
-      <artifactId>delayline-testrelay</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -27,15 +27,20 @@ public final class CommandChecks {
 
   private CommandChecks() {}
 
-  /** Runs the module's rows of {@code tables/commands.txt} in a temporary directory. */
-  public static void assertCompatible(String module, Path directory) {
+  /**
+   * Runs the module's rows of {@code tables/commands.txt} in a temporary directory.
+   *
+   * @param withdrawn as for {@link Released#assertStillOffered}
+   */
+  public static void assertCompatible(String module, Path directory, String... withdrawn) {
     List<List<String>> rows =
         Released.rows("tables/commands.txt")
             .filter(row -> row.getFirst().startsWith(module + "/"))
             .toList();
     Released.assertStillOffered(
         "interface/commands-" + module + ".txt",
-        rows.parallelStream().flatMap(row -> check(row, directory)).toList());
+        rows.parallelStream().flatMap(row -> check(row, directory)).toList(),
+        withdrawn);
   }
 
   /** Returns the options that a help text lists. An option that takes a value ends with "=". */

@@ -22,7 +22,11 @@ class ReleasedSubcommandsTest {
   void keepsSubcommandsOptionsAndDefaults() {
     addCommand("delayline", DelaylineCli.create(_ -> true));
 
-    Released.assertStillOffered("interface/subcommands.txt", entries);
+    Released.assertStillOffered(
+        "interface/subcommands.txt",
+        entries,
+        "delayline pending --thorough",
+        "delayline pending --thorough is optional");
   }
 
   private void addCommand(String command, CommandLine line) {

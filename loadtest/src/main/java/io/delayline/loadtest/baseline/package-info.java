@@ -1,4 +1,4 @@
-/** Measures the throughput of the local Kafka and SQS without Delayline. */
+/** Reads a topic without Delayline, as a baseline for the commands. */
 @NullMarked
 package io.delayline.loadtest.baseline;
 

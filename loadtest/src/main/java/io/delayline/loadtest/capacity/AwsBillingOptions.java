@@ -33,13 +33,6 @@ final class AwsBillingOptions {
       description = "Tasks fetch from a broker in their own zone, which the cluster must allow.")
   private boolean ownZone;
 
-  /** Keeps the commands of earlier releases working. */
-  @Option(
-      names = "--cancel-mode",
-      paramLabel = "MODE",
-      description = "Has no effect, because the relay always packs its cancel markers.")
-  void ignoreCancelMode(String unused) {}
-
   AwsBillingChoices setup() {
     return new AwsBillingChoices(s3, provisioned, route, queueMessageBytes, ownZone);
   }

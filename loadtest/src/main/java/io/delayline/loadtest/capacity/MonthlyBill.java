@@ -71,11 +71,6 @@ final class MonthlyBill {
         .map(usage -> new S3TierMonthlyCost(model, usage, fleet.shards(), prices));
   }
 
-  static DrainCallRates drainOf(SteadyLoad load, FleetSize fleet, AwsBillingChoices setup) {
-    return new MonthlyBill(load, fleet, DesignAlternative.BUNDLES, setup, PriceList.US_EAST_1)
-        .drain();
-  }
-
   /** Returns empty unless the load is parked in the S3 tier. */
   static Optional<S3TierUsagePerRecord> tierUsageOf(
       SteadyLoad load, FleetSize fleet, AwsBillingChoices setup) {

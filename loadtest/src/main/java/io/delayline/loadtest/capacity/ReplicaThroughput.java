@@ -30,7 +30,7 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
   private static final NavigableMap<Double, Integer> FIRST_BURST =
       new TreeMap<>(Map.of(0.25, 600, 0.5, 5_000, 1.0, 10_000));
 
-  /** The CPU seconds that a record needs in addition: the highest result of the workload "ids". */
+  /** The CPU seconds that an id adds to a record. The manual's measurements give the method. */
   private static final double INDEX_CPU = 545e-6;
 
   /** Estimated from the number of a cancel's calls, at the CPU time of an index call. */

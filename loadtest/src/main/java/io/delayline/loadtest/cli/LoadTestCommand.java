@@ -6,15 +6,11 @@ import io.delayline.loadtest.deployment.TestDeployment;
 import io.delayline.loadtest.result.ResultFormatter;
 import io.delayline.loadtest.result.RunResult;
 import io.delayline.loadtest.run.WorkloadRunner;
-import io.delayline.loadtest.suite.Benchmarks;
-import io.delayline.loadtest.suite.SuiteOptions;
-import io.delayline.loadtest.suite.SuiteRunner;
 import io.delayline.loadtest.workload.Workload;
 import io.delayline.ops.base.terminal.CommandRunner;
 import io.delayline.runtime.AwsPrices;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -26,15 +22,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code loadtest/run}: runs one workload or the benchmark suite. */
+/** {@code loadtest/run}: runs one workload. */
 @Command(
     name = "loadtest/run",
     sortOptions = false,
     usageHelpAutoWidth = true,
     customSynopsis = {
       "loadtest/run --local [OPTION...]",
-      "       loadtest/run --bootstrap HOST:PORT --target TOPIC [OPTION...]",
-      "       loadtest/run --suite"
+      "       loadtest/run --bootstrap HOST:PORT --target TOPIC [OPTION...]"
     },
     description =
         "Sends delayed records and verifies their delivery. Reports lost, early, altered and"
@@ -52,13 +47,13 @@ import picocli.CommandLine.TypeConversionException;
       "      an existing deployment; exits with 1 if p99 lateness exceeds 2 s",
       "  loadtest/run --local @nightly.txt --rate 500",
       "      options from a file, where # starts a comment; later options override it",
-      "  loadtest/run --suite",
-      "      the benchmarks, compared with the services' throughput without Delayline",
       "",
       "Exit codes: 0 passed; 1 a record was lost, early or altered, a limit was exceeded, or the"
           + " run failed; 2 invalid option."
     })
 public final class LoadTestCommand implements Callable<Integer> {
+  private static final String LOCAL_SERVICES = "Kafka, ElasticMQ and dynalite on the same machine";
+
   @Spec private @Nullable CommandSpec spec;
 
   @Option(
@@ -78,15 +73,12 @@ public final class LoadTestCommand implements Callable<Integer> {
   @ArgGroup(validate = false, order = 4, heading = "%nLimits (exit code 1 if exceeded):%n")
   private ThresholdOptions limits = new ThresholdOptions();
 
-  @ArgGroup(validate = false, order = 5, heading = "%nBenchmark suite:%n")
-  private SuiteOptions suite = new SuiteOptions();
-
   @Option(
       names = "--aws-latency",
       paramLabel = "TIME",
       description =
-          "With --local or --suite: adds this latency, such as 20ms, to every SQS and DynamoDB call"
-              + " of the relays. Default: none, and 20ms in the workloads that name AWS latency.")
+          "With --local: adds this latency, such as 20ms, to every SQS and DynamoDB call"
+              + " of the relays. Default: none.")
   private Duration awsLatency = Duration.ZERO;
 
   @Option(
@@ -125,22 +117,9 @@ public final class LoadTestCommand implements Callable<Integer> {
     System.exit(commandLine().execute(arguments));
   }
 
-  /** The command line, whose help names the workloads of the suite. */
   static CommandLine commandLine() {
-    CommandLine line =
-        WorkloadOptions.configure(CommandRunner.create(new LoadTestCommand()))
-            .registerConverter(AwsPrices.class, LoadTestCommand::prices);
-    List<String> footer = new ArrayList<>(List.of("", "Workloads of --suite:"));
-    Benchmarks.ALL.forEach(benchmark ->
-        footer.add(
-            "  %-12s %s, %s"
-                .formatted(
-                    benchmark.name(),
-                    benchmark.description(),
-                    benchmark.repetitions() == 1 ? "once" : benchmark.repetitions() + " times")));
-    footer.addAll(List.of(line.getCommandSpec().usageMessage().footer()));
-    line.getCommandSpec().usageMessage().footer(footer.toArray(String[]::new));
-    return line;
+    return WorkloadOptions.configure(CommandRunner.create(new LoadTestCommand()))
+        .registerConverter(AwsPrices.class, LoadTestCommand::prices);
   }
 
   private static AwsPrices prices(String text) {
@@ -152,20 +131,12 @@ public final class LoadTestCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (relays.usesS3() && (!isLocal || suite.isRequested())) {
-      throw new IllegalArgumentException("--s3 applies only to a single workload with --local");
+    if (relays.usesS3() && !isLocal) {
+      throw new IllegalArgumentException("--s3 applies only with --local");
     }
-    boolean passed = suite.isRequested() ? runSuite() : runWorkload();
+    boolean passed = runWorkload();
     System.out.println("Written to " + out);
     return passed ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
-  }
-
-  private boolean runSuite() {
-    ResultsWriter writer = measurementWriter(SuiteRunner.SERVICES);
-    SuiteRunner.SuiteResult result = suite.run(prices, timeout, awsLatency);
-    System.out.print(ResultFormatter.figures(result.figures()));
-    writer.write(result.runs(), result.figures(), out);
-    return result.allGoalsMet();
   }
 
   private boolean runWorkload() {
@@ -174,10 +145,9 @@ public final class LoadTestCommand implements Callable<Integer> {
     }
     if (!isLocal && !awsLatency.isZero()) {
       throw new IllegalArgumentException(
-          "--aws-latency applies only to relays that this command starts; use --local or --suite");
+          "--aws-latency applies only to relays that this command starts; use --local");
     }
-    ResultsWriter writer =
-        measurementWriter(isLocal ? SuiteRunner.SERVICES : "a cluster that was there");
+    ResultsWriter writer = measurementWriter(isLocal ? LOCAL_SERVICES : "a cluster that was there");
     Workload requested =
         awaited == null ? workload.workload() : workload.workload().awaiting(awaited);
     WorkloadRunner.WorkloadResult result =
@@ -186,7 +156,7 @@ public final class LoadTestCommand implements Callable<Integer> {
             : run(relays.existingDeployment(cluster.cluster()), requested);
     System.out.print(ResultFormatter.run(result.run()));
     result.notes().forEach(System.out::println);
-    writer.write(List.of(result.run()), List.of(), out);
+    writer.write(result.run(), out);
     RunResult run = result.run();
     List<String> violations = limits.violations(run.outcome(), run.tiers().getLast());
     violations.forEach(violation -> System.out.println("BROKEN: " + violation));

@@ -2,7 +2,6 @@ package io.delayline.loadtest.cli;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.delayline.loadtest.result.LoadTestResults;
-import io.delayline.loadtest.result.LoadTestResults.GoalResult;
 import io.delayline.loadtest.result.ResultsFile;
 import io.delayline.loadtest.result.RunResult;
 import java.io.IOException;
@@ -39,9 +38,9 @@ record ResultsWriter(Instant startedAt, String command, String services) {
     return Path.of(System.getProperty(OUTPUT_DIRECTORY_PROPERTY, "target"), "run.json");
   }
 
-  void write(List<RunResult> runs, List<GoalResult> figures, Path file) {
+  void write(RunResult run, Path file) {
     ResultsFile.write(
-        new LoadTestResults(startedAt.toString(), command, machine(), services, runs, figures),
+        new LoadTestResults(startedAt.toString(), command, machine(), services, List.of(run)),
         file);
   }
 

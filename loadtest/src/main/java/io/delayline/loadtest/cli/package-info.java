@@ -1,4 +1,4 @@
-/** The {@code loadtest/run} and {@code loadtest/verify} commands and their options. */
+/** The {@code loadtest/run} command and its options. */
 @NullMarked
 package io.delayline.loadtest.cli;
 

@@ -1,4 +1,4 @@
-/** Measures the requests of the S3 tier and compares them with the capacity model. */
+/** Counts the requests of a template's load, and compares them with the capacity model. */
 @NullMarked
 package io.delayline.loadtest.cost;
 

@@ -33,15 +33,6 @@ public record SystemUnderTest(
     return new SystemUnderTest(cluster, one, relays, queueDepth);
   }
 
-  /** The same deployment without polling of metrics and queue depth, which costs CPU time. */
-  public SystemUnderTest withoutMetrics() {
-    List<MonitoredReplica> silent =
-        relays.stream()
-            .map(relay -> new MonitoredReplica(relay.name(), () -> "", relay.process()))
-            .toList();
-    return new SystemUnderTest(cluster, topics, silent, () -> 0);
-  }
-
   /** Fetches and sums the metrics of all monitored replicas. */
   public Counters counters() {
     return Counters.ofTexts(relays.stream().map(relay -> relay.metrics().get()).toList());

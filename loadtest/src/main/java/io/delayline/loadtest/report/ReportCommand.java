@@ -23,8 +23,8 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     usageHelpAutoWidth = true,
     description =
-        "Renders a result file as a self-contained HTML page with goals, throughput, cost and plots"
-            + " of every run. The page works offline.%n",
+        "Renders a result file as a self-contained HTML page with lateness, throughput, cost and"
+            + " plots. The page works offline.%n",
     footer = {
       "",
       "Exit codes: 0 page written; 1 a file cannot be read or written; 2 invalid option."

@@ -1,7 +1,5 @@
 package io.delayline.loadtest.result;
 
-import io.delayline.loadtest.result.LoadTestResults.GoalResult;
-import java.text.DecimalFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -39,7 +37,7 @@ public final class ResultFormatter {
   }
 
   /** Formats lateness, one line per tier. */
-  public static String tiers(List<RunResult.TierLateness> tiers) {
+  private static String tiers(List<RunResult.TierLateness> tiers) {
     String head =
         "%-14s %10s %8s %8s %8s %8s %8s   within 100 ms      2 s%n"
             .formatted("lateness, ms", "records", "p50", "p95", "p99", "p99.9", "max");
@@ -95,41 +93,6 @@ public final class ResultFormatter {
                 path.writeUnits(),
                 path.readUnits(),
                 path.usdPerMillion());
-  }
-
-  public static String figures(List<GoalResult> figures) {
-    StringBuilder text = new StringBuilder();
-    String workload = "";
-    for (GoalResult figure : figures) {
-      if (!figure.workload().equals(workload)) {
-        workload = figure.workload();
-        text.append("%n%s%n".formatted(workload));
-      }
-      text.append(figure(figure));
-    }
-    return text.toString();
-  }
-
-  private static String figure(GoalResult figure) {
-    String all =
-        figure.values().size() == 1
-            ? ""
-            : "  of "
-                + String.join(", ", figure.values().stream().map(ResultFormatter::number).toList());
-    return "  %-45s %-16s %10s  %-6s%s%n%s"
-        .formatted(
-            figure.what(),
-            figure.wanted(),
-            number(figure.median()),
-            figure.isReached() ? "" : "MISSED",
-            all,
-            figure.ceiling().isEmpty() ? "" : "      %s%n".formatted(figure.ceiling()));
-  }
-
-  /** Uses more decimals for smaller values. */
-  public static String number(double value) {
-    String pattern = value >= 100 ? "#,##0" : value >= 10 ? "0.#" : value >= 1 ? "0.##" : "0.####";
-    return new DecimalFormat(pattern).format(value);
   }
 
   private static String processes(List<RunResult.ResourceSample> samples) {

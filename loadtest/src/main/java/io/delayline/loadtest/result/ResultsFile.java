@@ -1,5 +1,6 @@
 package io.delayline.loadtest.result;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -10,8 +11,12 @@ import java.nio.file.Path;
 
 /** Reads and writes a {@link LoadTestResults} as JSON. */
 public final class ResultsFile {
+  /** Ignores unknown fields, so that a run can be compared with one of another release. */
   private static final JsonMapper JSON =
-      JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+      JsonMapper.builder()
+          .enable(SerializationFeature.INDENT_OUTPUT)
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .build();
 
   private ResultsFile() {}
 

@@ -10,7 +10,6 @@ import java.util.List;
  * @param tiers lateness by requested delay, shortest first; the last tier covers all records
  * @param seconds from the first due second to the last delivery
  * @param samples backlog and resource usage, about one per second
- * @param ceilings throughput of the services without Delayline; may be empty
  */
 public record RunResult(
     String name,
@@ -20,13 +19,11 @@ public record RunResult(
     List<TierLateness> tiers,
     List<TimelineSecond> seconds,
     List<ResourceSample> samples,
-    CostByPath cost,
-    List<BaselineRate> ceilings) {
+    CostByPath cost) {
   public RunResult {
     tiers = List.copyOf(tiers);
     seconds = List.copyOf(seconds);
     samples = List.copyOf(samples);
-    ceilings = List.copyOf(ceilings);
   }
 
   /**
@@ -143,12 +140,4 @@ public record RunResult(
       double writeUnits,
       double readUnits,
       double usdPerMillion) {}
-
-  /**
-   * The throughput of a service without Delayline.
-   *
-   * @param what the measured operation
-   * @param perSecond records per second
-   */
-  public record BaselineRate(String what, double perSecond) {}
 }

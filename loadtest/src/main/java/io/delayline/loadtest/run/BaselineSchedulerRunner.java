@@ -35,7 +35,6 @@ public final class BaselineSchedulerRunner {
         tracker.tiers(),
         tracker.seconds(),
         List.of(),
-        new RunResult.CostByPath(free, free),
-        List.of());
+        new RunResult.CostByPath(free, free));
   }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 public record WorkloadRunner(SystemUnderTest system, AwsPrices prices, Duration timeout) {
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
-  public static final String RELAY_CLOCK_NOTE =
+  private static final String RELAY_CLOCK_NOTE =
       "Lateness is based on the relays' clocks. To use the broker's clock, set"
           + " message.timestamp.type=LogAppendTime on the target topics.";
 
@@ -68,8 +68,7 @@ public record WorkloadRunner(SystemUnderTest system, AwsPrices prices, Duration 
               tracker.tiers(),
               tracker.seconds(),
               sampler.samples(),
-              RunCosts.of(counters, prices),
-              List.of());
+              RunCosts.of(counters, prices));
       List<String> notes = notes(tracker, collector, sent, intake);
       if (workload.ids() != Workload.IdUsage.CANCELLED_AFTERWARDS) {
         return new WorkloadResult(run, counters, notes);

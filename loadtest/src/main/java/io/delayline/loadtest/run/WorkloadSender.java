@@ -126,8 +126,6 @@ final class WorkloadSender implements AutoCloseable {
     ProducerRecord<byte[], byte[]> record = record(n, due, key, value);
     if (workload.ids() == Workload.IdUsage.NONE) {
       record.headers().remove(HeaderNames.ID).add(TRACKING_HEADER, tracker.id(n).getBytes(UTF_8));
-    } else if (workload.ids() == Workload.IdUsage.REPLACING) {
-      record.headers().add(HeaderNames.REPLACES, HeaderNames.REPLACES_ANY.getBytes(UTF_8));
     }
     if (!workload.isCancelled(n)) {
       tracker.expect(n, due, Arrival.fingerprint(key, value));

@@ -31,8 +31,6 @@ public record Workload(
   public enum IdUsage {
     /** Every record has its own id. */
     UNIQUE,
-    /** Every record has its own id and {@code delay-replaces: any}. */
-    REPLACING,
     /** No record has an id. */
     NONE,
     /** Every record has its own id, and is cancelled by that id alone at the end of the run. */
@@ -68,14 +66,6 @@ public record Workload(
       boolean isDueAtOnce,
       RecordGenerator generator) {
     this(records, perSecond, delays, isDueAtOnce, generator, 0);
-  }
-
-  public Workload withoutCancels() {
-    return new Workload(records, perSecond, delays, isDueAtOnce, generator, 0, awaited, ids);
-  }
-
-  public Workload atRate(int rate) {
-    return new Workload(records, rate, delays, isDueAtOnce, generator, cancelPercent, awaited, ids);
   }
 
   public Workload awaiting(Duration longest) {

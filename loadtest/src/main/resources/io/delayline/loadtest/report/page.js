@@ -7,17 +7,6 @@ const isPair = sides.length > 1;
 const sum = (list, value) => list.reduce((total, item) => total + value(item), 0);
 const all = run => run.tiers.at(-1);
 
-/**
- * Runs of one name are repetitions. The middle one, by its latest record, stands for them; what must never happen
- * counts in all.
- */
-function grouped(runs) {
-  return [...Map.groupBy(runs, run => run.name).values()].map(repetitions => {
-    const sorted = repetitions.toSorted((a, b) => (all(a)?.max ?? 0) - (all(b)?.max ?? 0));
-    return {...sorted[Math.floor((sorted.length - 1) / 2)], repetitions};
-  });
-}
-
 /** What must never happen to a record, counted; nothing where it did not. */
 function faults(outcomes) {
   return ['lost', 'early', 'altered']
@@ -27,27 +16,21 @@ function faults(outcomes) {
     .join(', ');
 }
 
-/** By the figures that were to be reached; without any, by the promise that practically all come within 2 s. */
-function quality({runs, figures}) {
+/** By the promise that practically all come within 2 s. */
+function quality({runs}) {
   const outcomes = runs.map(run => run.outcome);
   const sent = sum(outcomes, outcome => outcome.sent);
   if (sent === 0) return {short: 'Nothing was sent', long: []};
   const wrong = faults(outcomes);
-  const missed = figures.filter(figure => !figure.isReached);
   const onTime = Math.min(...runs.filter(all).map(run => all(run).within2Seconds));
   return {
-    isGood: !wrong && (figures.length ? missed.length === 0 : onTime >= 0.999),
-    short: figures.length
-      ? `${figures.length - missed.length} of ${figures.length} goals met`
-      : wrong || `${percent(onTime)} within 2 s`,
+    isGood: !wrong && onTime >= 0.999,
+    short: wrong || `${percent(onTime)} within 2 s`,
     long: [
       wrong ? `${wrong}, of ${number(sent)} records.` : `Of ${number(sent)} records, none was lost, early or altered.`,
-      ...(figures.length ? [] : runs.filter(all).map(run =>
+      ...runs.filter(all).map(run =>
         `${runs.length > 1 ? `${run.name}: ` : ''}p99 lateness ${number(all(run).p99)} ms, maximum `
-        + `${number(all(run).max)} ms.`)),
-      ...missed.slice(0, 3).map(({what, median, wanted, workload}) =>
-        `Missed: ${what} is ${number(median)}, goal ${wanted} (${workload}).`),
-      missed.length > 3 ? `And ${missed.length - 3} more, marked below.` : null],
+        + `${number(all(run).max)} ms.`)],
   };
 }
 
@@ -62,7 +45,7 @@ const delivering = run => isBurst(run)
 function limit({runs}) {
   const among = name => runs.length > 1 ? ` in ‘${name}’` : '';
   const most = (runs, rate) => runs.toSorted((a, b) => rate(b) - rate(a))[0];
-  const delivered = grouped(runs).filter(run => run.outcome.delivered > 0);
+  const delivered = runs.filter(run => run.outcome.delivered > 0);
   if (delivered.length === 0) return {short: 'Not measured', long: []};
   const late = delivered.filter(run => all(run).within100Millis < 0.99);
   if (late.length === 0) {
@@ -74,9 +57,7 @@ function limit({runs}) {
   const {rate, how} = delivering(run);
   return {
     short: `${number(rate)} records per second`,
-    long: [
-      `${how}${among(run.name)}; ${percent(1 - all(run).within100Millis)} were more than 100 ms late.`,
-      ...run.ceilings.map(({what, perSecond}) => `Baseline without Delayline: ${number(perSecond)} (${what}).`)],
+    long: [`${how}${among(run.name)}; ${percent(1 - all(run).within100Millis)} were more than 100 ms late.`],
   };
 }
 
@@ -86,7 +67,7 @@ const WAYS = [['shortPath', 'Short delays (SQS only)'], ['longPath', 'Long delay
 
 function bill({runs}) {
   const ways = WAYS.map(([path, name]) => {
-    const usd = grouped(runs).map(run => costOf(run, path)?.usdPerMillion).filter(isNumber).toSorted((a, b) => a - b);
+    const usd = runs.map(run => costOf(run, path)?.usdPerMillion).filter(isNumber).toSorted((a, b) => a - b);
     return {name, usd, median: usd[Math.floor((usd.length - 1) / 2)]};
   }).filter(way => way.usd.length > 0);
   return {
@@ -107,9 +88,7 @@ function answers({name, measurement}, i) {
       isPair ? element('span', {class: 'letter'}, LETTERS[i]) : null,
       element('strong', {}, name), `, ${moment(measurement.startedAt)}. `,
       `${machine.processor}, ${machine.cores} cores, ${number(machine.memoryMib)} MiB, Java ${machine.java}. `,
-      `${measurement.services}. `, element('code', {}, measurement.command),
-      / --short\b/.test(measurement.command)
-        ? element('strong', {}, ' Smoke test with 1 % of the records: the figures are not representative.') : null),
+      `${measurement.services}. `, element('code', {}, measurement.command)),
     answer('Result', quality(measurement)),
     answer('Throughput limit', limit(measurement)),
     answer('Request cost', bill(measurement)));
@@ -117,31 +96,7 @@ function answers({name, measurement}, i) {
 
 const mark = isGood => element('span', {class: isGood ? 'good' : 'bad'}, isGood ? '✓ ' : '✗ ');
 
-/** A small table for each workload. */
-function figures() {
-  const workloads = new Set(measurements.flatMap(measurement => measurement.figures.map(figure => figure.workload)));
-  const tables = [...workloads].map(workload => element('div', {},
-    element('h3', {}, workload),
-    reached(measurements.map(measurement => measurement.figures.filter(figure => figure.workload === workload)))));
-  return tables.length ? element('div', {class: 'figures'}, tables) : null;
-}
-
-function reached(figures) {
-  return table('Metric', [
-    {label: 'Median', of: figure => figure.median,
-      show: (median, {wanted}) => `${number(median)} ${/^[^\d]*[\d.,]+ (.*)$/.exec(wanted)?.[1] ?? ''}`},
-    {label: 'Range', is: 'text more', of: figure => figure.values,
-      show: values => {
-        const [least, most] = [Math.min(...values), Math.max(...values)];
-        return least < most ? `${number(least)}–${number(most)}` : '';
-      }},
-    {label: 'Goal', is: 'text', of: figure => figure.wanted, show: String},
-    {label: 'Result', is: 'text', of: figure => figure.isReached, show: isReached => isReached
-      ? element('span', {class: 'good'}, '✓ met') : element('span', {class: 'missed'}, '✗ missed')},
-  ], matched(figures, figure => figure.what), figure => figure.ceiling);
-}
-
-const runs = matched(measurements.map(measurement => grouped(measurement.runs)), run => run.name)
+const runs = matched(measurements.map(measurement => measurement.runs), run => run.name)
   .map((run, i) => ({...run, link: `#run-${i + 1}`}));
 
 const LATENESS = [
@@ -156,10 +111,9 @@ const LATENESS = [
 
 const overview = () => table('Run', [
   {label: 'Records', is: 'more', of: run => run.outcome.sent},
-  {label: 'Repetitions', is: 'more', of: run => run.repetitions.length},
-  {label: 'Lost, early', unit: 'or altered', is: 'text', of: run => faults(run.repetitions.map(each => each.outcome)),
+  {label: 'Lost, early', unit: 'or altered', is: 'text', of: run => faults([run.outcome]),
     show: wrong => wrong ? [mark(false), wrong] : '0'},
-  {label: 'Duplicates', is: 'more', good: -1, of: run => sum(run.repetitions, each => each.outcome.duplicates)},
+  {label: 'Duplicates', is: 'more', good: -1, of: run => run.outcome.duplicates},
   ...LATENESS.filter(column => ['Median', 'p99', 'Max'].includes(column.label))
     .map(column => ({...column, of: run => column.of(all(run))})),
   {label: 'Intake', unit: 'records/s', is: 'more', good: 1, of: run => run.outcome.intakePerSecond},
@@ -182,16 +136,6 @@ function costs() {
   ], things);
 }
 
-/** Delayline beside what the services do without it. */
-function ceilings(run) {
-  const rates = run.sides.map(side => side?.ceilings.length ? [
-    {what: 'Delayline intake', perSecond: side.outcome.intakePerSecond},
-    {what: 'Delayline burst drain', perSecond: side.outcome.drainPerSecond},
-    ...side.ceilings.map(ceiling => ({...ceiling, what: `Baseline without Delayline: ${ceiling.what}`}))] : []);
-  return table('Rates', [{label: '', unit: 'records/s', is: 'bar', of: rate => rate.perSecond}],
-    matched(rates, rate => rate.what));
-}
-
 function plots(runs) {
   const shown = runs.map(run => run && plotsOf(run));
   const figures = shown.find(Boolean).flatMap((_, i) => {
@@ -203,16 +147,6 @@ function plots(runs) {
   return element('div', {class: isPair ? 'plots pair' : 'plots'}, figures);
 }
 
-/** Each of several repetitions, for those who want to see them all. */
-function repetitions({sides}) {
-  const most = Math.max(...sides.map(side => side?.repetitions.length ?? 0));
-  return most < 2 ? null : element('details', {},
-    element('summary', {}, `All ${most} repetitions`),
-    Array.from({length: most}, (_, i) => [
-      element('h3', {}, `Repetition ${i + 1}`),
-      plots(sides.map(side => side?.repetitions[i]))]));
-}
-
 function details(run) {
   const any = run.sides.find(Boolean);
   const replicas = any.replicas ? ` ${any.replicas === 1 ? 'One replica' : `${any.replicas} replicas`}.` : '';
@@ -220,9 +154,8 @@ function details(run) {
     element('h2', {}, run.name),
     element('p', {}, `${any.workload}.${replicas}`),
     element('div', {class: 'tables'},
-      table('Delay', LATENESS, matched(run.sides.map(side => side?.tiers ?? []), tier => tier.name)), ceilings(run)),
-    plots(run.sides),
-    repetitions(run));
+      table('Delay', LATENESS, matched(run.sides.map(side => side?.tiers ?? []), tier => tier.name))),
+    plots(run.sides));
 }
 
 const section = (title, content, note = '') => content
@@ -231,9 +164,7 @@ const section = (title, content, note = '') => content
 document.getElementById('page').replaceChildren(...[
   element('h1', {}, 'Delayline load test report'),
   ...sides.map(answers),
-  section('Performance goals', figures()),
-  section('Runs', overview(), 'Drain rate: deliveries per second after the due time, for bursts only. '
-    + 'For repeated runs, the repetition with the median maximum lateness is shown.'),
+  section('Runs', overview(), 'Drain rate: deliveries per second after the due time, for bursts only.'),
   section('Cost', costs(), 'Requests counted by the replicas, divided by the number of records. '
     + 'Tasks, storage and idle requests are excluded; loadtest/capacity estimates the '
     + 'monthly bill.'),

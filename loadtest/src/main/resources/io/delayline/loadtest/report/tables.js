@@ -7,9 +7,8 @@ const LETTERS = ['A', 'B'];
  * @param columns label, unit, of(side) and show(value); `is` tells 'text', 'more' (only where there is room) or 'bar';
  *     `good` is 1 where more is better and -1 where less is
  * @param things name, sides (one for each measurement, undefined where it has none), perhaps group and link
- * @param note(side) what stands below the lines of a thing, or nothing
  */
-function table(head, columns, things, note = () => '') {
+function table(head, columns, things) {
   if (things.length === 0) return null;
   const isPair = things[0].sides.length > 1;
   const width = columns.length + (isPair ? 2 : 1);
@@ -24,13 +23,9 @@ function table(head, columns, things, note = () => '') {
     if (isPair && thing.sides.every(Boolean)) lines.push(...changes(columns, thing.sides));
     const name = thing.link ? element('a', {href: thing.link}, thing.name) : thing.name;
     lines[0].prepend(element('th', {scope: 'row', rowspan: lines.length}, name));
-    const notes = thing.sides
-      .map((side, k) => side && note(side) ? (isPair ? `${LETTERS[k]}: ` : '') + note(side) : null)
-      .filter(Boolean)
-      .map(text => element('tr', {class: 'note'}, element('td', {colspan: width}, text)));
     const group = thing.group && thing.group !== things[i - 1]?.group
       ? element('tr', {class: 'group'}, element('th', {colspan: width, scope: 'rowgroup'}, thing.group)) : null;
-    return element('tbody', {}, group, lines, notes);
+    return element('tbody', {}, group, lines);
   });
   return element('table', {},
     element('thead', {},

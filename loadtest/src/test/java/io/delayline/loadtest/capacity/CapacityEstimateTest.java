@@ -194,13 +194,6 @@ class CapacityEstimateTest {
     assertThat(run("--json --s3 " + load)).doesNotContain("NaN", "Infinity", ": -");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"on", "packed"})
-  void theCancelModeOfEarlierReleasesChangesNothing(String mode) {
-    assertThat(CapacityCommand.estimate("--cancelled", "90", "--cancel-mode", mode).month())
-        .isEqualTo(CapacityCommand.estimate("--cancelled", "90").month());
-  }
-
   private static double usd(JsonNode estimate, String name) {
     return estimate.get("usd").get(name).asDouble();
   }

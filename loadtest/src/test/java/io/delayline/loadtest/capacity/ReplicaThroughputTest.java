@@ -42,7 +42,7 @@ class ReplicaThroughputTest {
 
   private static LoadTestResults measurement(RunResult... runs) {
     LoadTestResults.MachineInfo machine = new LoadTestResults.MachineInfo("", 2, 4_096, "25");
-    return new LoadTestResults("", "", machine, "", List.of(runs), List.of());
+    return new LoadTestResults("", "", machine, "", List.of(runs));
   }
 
   /**
@@ -60,7 +60,6 @@ class ReplicaThroughputTest {
         List.of(),
         List.of(new RunResult.TimelineSecond(0, peakDue, peakDue, 0, 0, 0)),
         List.of(),
-        new RunResult.CostByPath(path, path),
-        List.of());
+        new RunResult.CostByPath(path, path));
   }
 }

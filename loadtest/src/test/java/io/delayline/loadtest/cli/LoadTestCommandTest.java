@@ -3,7 +3,6 @@ package io.delayline.loadtest.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.loadtest.suite.Benchmarks;
 import io.delayline.loadtest.workload.DelayDistribution;
 import io.delayline.loadtest.workload.RecordGenerator;
 import io.delayline.loadtest.workload.SizeRange;
@@ -21,25 +20,12 @@ import picocli.CommandLine;
 
 class LoadTestCommandTest {
   @Test
-  void helpListsAllBenchmarks() {
-    String help =
-        LoadTestCommand.commandLine()
-            .getUsageMessage(CommandLine.Help.Ansi.OFF)
-            .replaceAll("\\s+", " ");
-    assertThat(Benchmarks.ALL)
-        .hasSize(21)
-        .allSatisfy(benchmark ->
-            assertThat(help).contains(benchmark.name() + " " + benchmark.description()));
-  }
-
-  @Test
   void explainsInvalidOptions() {
     assertUsageError("Specify either --local or --bootstrap HOST:PORT");
     assertUsageError("Specify either", "--local", "--bootstrap", "localhost:9092");
     assertUsageError(
         "--aws-latency applies only", "--bootstrap", "localhost:9092", "--aws-latency", "20ms");
     assertUsageError("'-1ms' is not a duration", "--local", "--aws-latency=-1ms");
-    assertUsageError("Unknown workload 'nothing'", "--only", "nothing");
     assertUsageError("--records is 0; it must be at least 1", "--local", "--records", "0");
     assertUsageError("'soon' is not a duration", "--local", "--delay", "soon");
     assertUsageError("'sqs=1' is not a price list", "--local", "--prices", "sqs=1");

@@ -16,7 +16,6 @@ import io.delayline.testkit.ScaledTimes;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 
 /** Runs and verifies a small workload against a real relay. */
 @Tag("drill")
@@ -43,7 +42,6 @@ class RunIT {
               .run("run", workload);
       assertThat(result.notes()).isEmpty();
       assertAccountedFor(result.run());
-      assertThat(verify(system)).isEqualTo(CommandLine.ExitCode.OK);
     }
   }
 
@@ -62,15 +60,5 @@ class RunIT {
         .anySatisfy(sample -> assertThat(sample.processes().getFirst().residentMib()).isPositive());
     assertThat(run.cost().longPath().tableCalls()).isPositive();
     assertThat(run.cost().shortPath().sqsCalls()).isPositive();
-  }
-
-  /** Returns the exit code of {@code loadtest/verify} for the target topics. */
-  private static int verify(SystemUnderTest system) {
-    return VerifyCommand.commandLine()
-        .execute(
-            "--bootstrap",
-            system.cluster().settings().getOrDefault("bootstrap.servers", ""),
-            system.topics().targets().get(0),
-            system.topics().targets().get(1));
   }
 }

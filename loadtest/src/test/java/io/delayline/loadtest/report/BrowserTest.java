@@ -38,20 +38,21 @@ class BrowserTest {
   }
 
   @Test
-  void rendersASuite() throws IOException {
+  void rendersARun() throws IOException {
     String dom =
-        render(new HtmlReport.NamedMeasurement("suite.json", SyntheticMeasurements.suite(1)));
-    assertThat(dom).contains("goals met", "✓ met", "USD per million", "large-burst");
-    assertThat(dom.split(PLOT, -1)).hasSize(SyntheticMeasurements.WORKLOADS * PLOTS_PER_RUN + 1);
+        render(new HtmlReport.NamedMeasurement("run.json", SyntheticMeasurements.burst(16_000)));
+    assertThat(dom)
+        .contains("✓ </span>100 % within 2 s", "Burst drain rate", "0.69 USD per million");
+    assertThat(dom.split(PLOT, -1)).hasSize(PLOTS_PER_RUN + 1);
   }
 
   @Test
-  void comparesTwoSuites() throws IOException {
+  void comparesTwoRuns() throws IOException {
     String dom =
         render(
-            new HtmlReport.NamedMeasurement("before.json", SyntheticMeasurements.suite(0.5)),
-            new HtmlReport.NamedMeasurement("after.json", SyntheticMeasurements.suite(1)));
-    assertThat(dom).contains("before.json", "after.json", "✗ missed", "+100 %");
+            new HtmlReport.NamedMeasurement("before.json", SyntheticMeasurements.burst(4_000)),
+            new HtmlReport.NamedMeasurement("after.json", SyntheticMeasurements.burst(8_000)));
+    assertThat(dom).contains("before.json", "after.json", "✗ </span>", "+100 %");
   }
 
   @Test

@@ -53,6 +53,15 @@ class ReportCommandTest {
   }
 
   @Test
+  void readsAFileWithFieldsOfAnotherRelease() throws IOException {
+    Files.writeString(
+        file, Files.readString(file).replace("\"runs\"", "\"figures\": [], \"runs\""));
+
+    assertThat(file).content().contains("figures");
+    assertThat(ResultsFile.read(file)).isEqualTo(MEASUREMENT);
+  }
+
+  @Test
   void reportsMissingAndMalformedFilesInOneLine() throws IOException {
     assertThat(report(directory.resolve("none.json"))).isEqualTo(CommandLine.ExitCode.SOFTWARE);
     Path text = Files.writeString(directory.resolve("text"), "{\"runs\": 1}");

@@ -51,9 +51,7 @@ record SyntheticRun(
         tiers,
         seconds,
         samples(deliveries, random),
-        cost(),
-        List.of(
-            new RunResult.BaselineRate("receive, produce and delete the same bundles", 21_400)));
+        cost());
   }
 
   private List<SyntheticDelivery> deliveries(SplittableRandom random) {

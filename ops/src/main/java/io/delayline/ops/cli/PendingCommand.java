@@ -68,10 +68,6 @@ public final class PendingCommand implements Callable<Integer> {
       description = "Continue from the token printed by the previous page.")
   private @Nullable String after;
 
-  @SuppressWarnings("UnusedVariable") // Every listing is thorough.
-  @Option(names = "--thorough", hidden = true)
-  private boolean isThorough;
-
   @Option(names = "--payload", description = "Also show keys, values and headers.")
   private boolean showPayload;
 

@@ -14,7 +14,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Estimates the memory and the time of a recovery. {@code loadtest/recovery} measures both. */
+/**
+ * Estimates the memory and the time of a recovery.
+ *
+ * <p>The constants were checked by timing {@code delayline recover} on the AWS emulators. One
+ * replica with the id index and the S3 tier stored messages of 200 bytes that were due over one
+ * day, and stopped. The command then ran on the intact table, and again after the table was
+ * deleted. Its memory is the most that a full garbage collection left in a heap that grew in small
+ * steps.
+ */
 public final class RecoveryEstimate {
   /** For the clients, and for the slices that are read concurrently. */
   private static final long BASE_BYTES = 128 << 20;
