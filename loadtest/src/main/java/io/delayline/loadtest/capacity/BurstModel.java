@@ -136,11 +136,7 @@ record BurstModel(
     }
     double perSecond = burst.records() / Math.max(1, burst.createdWithin());
     return new S3TierModel(
-            payload().bundled(),
-            burst.delays(),
-            perSecond,
-            CapacityPlan.MIN_REPLICAS,
-            S3TierModel.WINDOW_SECONDS)
+            payload().bundled(), burst.delays(), perSecond, CapacityPlan.MIN_REPLICAS)
         .choose(inlineUnits(design) * design.writesPerItem(), Tuning.INITIAL_SHARDS, prices);
   }
 

@@ -29,21 +29,11 @@ record DrainCallRates(double bundles, double bytes, double receives, double dele
    */
   static DrainCallRates of(
       WriteCallRates queued, WriteCallRates promoted, double together, int receivers) {
-    return of(queued, promoted, together, receivers, SHORT_RECEIVE);
-  }
-
-  /** Like {@link #of(WriteCallRates, WriteCallRates, double, int)}, with another largest batch. */
-  static DrainCallRates of(
-      WriteCallRates queued,
-      WriteCallRates promoted,
-      double together,
-      int receivers,
-      double maxBatch) {
     double bundles = queued.bundles() + promoted.bundles();
     double bytes = queued.bundles() * queued.bytes() + promoted.bundles() * promoted.bytes();
     double each = bundles * RECEIVE_SECONDS / receivers;
     double atOnce = bundles == 0 ? 1 : bundles / (queued.bundles() + promoted.bundles() / together);
-    double found = Math.clamp(Math.max(each, atOnce), 1, maxBatch);
+    double found = Math.clamp(Math.max(each, atOnce), 1, SHORT_RECEIVE);
     double receives = bundles / found;
     double deleteRequests =
         receives * Math.max(1, found / (1 + found * Tuning.DELETE_LINGER.toMillis() / 1000));

@@ -57,12 +57,7 @@ final class MonthlyBill {
   /** The relay chooses by {@code DELAYLINE_PRICES}, whatever the table's capacity mode. */
   private Optional<S3TierMonthlyCost> chooseSlices(PriceList onDemand) {
     var model =
-        new S3TierModel(
-            load.size(),
-            load.parkedDelays(),
-            load.parkedPerSecond(),
-            fleet.replicas(),
-            S3TierModel.WINDOW_SECONDS);
+        new S3TierModel(load.size(), load.parkedDelays(), load.parkedPerSecond(), fleet.replicas());
     return model
         .choose(
             flow.writeUnits() * design.writesPerItem() / load.parkedPerSecond(),

@@ -18,8 +18,7 @@ import java.util.Optional;
  *
  * @param perSecond parked records of all replicas; positive
  */
-record S3TierModel(
-    RecordSizeModel size, DelayRange delays, double perSecond, int replicas, double windowSeconds) {
+record S3TierModel(RecordSizeModel size, DelayRange delays, double perSecond, int replicas) {
   static final double WINDOW_SECONDS = Route.MAX_DELAY_SECONDS / 3.0;
 
   /**
@@ -57,9 +56,9 @@ record S3TierModel(
     double sample =
         Math.max(
             flush,
-            Math.min(perSecond / replicas * windowSeconds, size.recordsIn(MAX_SLICE_MEMORY)));
+            Math.min(perSecond / replicas * WINDOW_SECONDS, size.recordsIn(MAX_SLICE_MEMORY)));
     double predicted = slices(sample, sample * replicas / perSecond) / sample;
-    double load = perSecond / replicas * windowSeconds / size.recordsIn(MAX_SLICE_MEMORY);
+    double load = perSecond / replicas * WINDOW_SECONDS / size.recordsIn(MAX_SLICE_MEMORY);
     var estimate = new RegroupingEstimate(predicted, load, true);
     int stripes = estimate.stripes(flush / classes, shards);
     double mixed = stripes * Math.max(classes, groups(flush / stripes, SLICE_FOOTPRINT)) / flush;
@@ -87,7 +86,7 @@ record S3TierModel(
    */
   private S3TierUsagePerRecord regrouped(
       double intakePuts, double mixedSlices, int windows, int stripes) {
-    double arrived = Math.max(1, perSecond * windows * windowSeconds / stripes);
+    double arrived = Math.max(1, perSecond * windows * WINDOW_SECONDS / stripes);
     double records =
         arrived
             / Math.max(
@@ -104,11 +103,9 @@ record S3TierModel(
   /**
    * Each shard joins its slices of a window into messages, and only the records of one message
    * share bundles.
-   *
-   * @param duePerSecond equals {@link #perSecond} in the steady state
    */
-  SlicePromotion promotion(S3TierUsagePerRecord usage, double duePerSecond, int shards) {
-    double due = duePerSecond * windowSeconds;
+  SlicePromotion promotion(S3TierUsagePerRecord usage, int shards) {
+    double due = perSecond * WINDOW_SECONDS;
     boolean areSmall = size.footprint() / usage.windowSlices() <= Tuning.SMALL_SLICE_FOOTPRINT;
     double usedShards = occupied(due * usage.windowSlices(), areSmall ? 1 : shards);
     double perShard = due / usedShards;
@@ -123,13 +120,13 @@ record S3TierModel(
     double messages = Math.ceil(perShard / full);
     double calls = messages * Math.ceil(bundles / messages / DelayQueue.MAX_BATCH);
     double units = Math.ceil(perShard * usage.rowBytes() / RecordSizeModel.READ_UNIT_BYTES);
-    double queries = usedShards / windowSeconds;
+    double queries = usedShards / WINDOW_SECONDS;
     return new SlicePromotion(
         queries,
         queries * units,
-        queries * messages + duePerSecond * usage.regroupings(),
+        queries * messages + perSecond * usage.regroupings(),
         new WriteCallRates(
-            duePerSecond,
+            perSecond,
             queries * bundles,
             queries * Math.min(bundles, calls),
             size.bundleBytes(perShard / bundles)),
@@ -139,15 +136,15 @@ record S3TierModel(
   /** Spreads the records of one message over the seconds that its slices cover. */
   private PoissonBuckets bySecond(S3TierUsagePerRecord usage, double records) {
     double covered =
-        delays.distinct() == 0 ? 1 : Math.min(1, (1 + usage.arrivalSeconds()) / windowSeconds);
+        delays.distinct() == 0 ? 1 : Math.min(1, (1 + usage.arrivalSeconds()) / WINDOW_SECONDS);
     double slices = Math.max(1, records * usage.windowSlices());
     return new PoissonBuckets(
-        records, windowSeconds * (1 - Math.pow(1 - covered, slices)), size.maxRecordsPerBundle());
+        records, WINDOW_SECONDS * (1 - Math.pow(1 - covered, slices)), size.maxRecordsPerBundle());
   }
 
   /** The window slices for records that arrived within the given time. */
   private double slices(double records, double arrivalSeconds) {
-    double windows = occupied(records, delays.windows(arrivalSeconds, windowSeconds));
+    double windows = occupied(records, delays.windows(arrivalSeconds, WINDOW_SECONDS));
     return Math.min(records, windows * groups(records / windows, SLICE_FOOTPRINT));
   }
 

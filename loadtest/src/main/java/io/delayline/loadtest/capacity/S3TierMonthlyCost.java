@@ -11,7 +11,7 @@ import java.util.List;
 record S3TierMonthlyCost(
     S3TierModel model, S3TierUsagePerRecord usage, int shards, PriceList prices) {
   SlicePromotion promotion() {
-    return model.promotion(usage, model.perSecond(), shards);
+    return model.promotion(usage, shards);
   }
 
   List<BillItem> lines() {
