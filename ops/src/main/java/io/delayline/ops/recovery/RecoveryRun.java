@@ -10,7 +10,6 @@ import io.delayline.ops.recovery.context.RecoveryOffsets;
 import io.delayline.ops.recovery.context.RecoveryOptions;
 import io.delayline.ops.recovery.plan.RecoveryPlan;
 import io.delayline.ops.source.Cluster;
-import io.delayline.ops.source.table.RetryingObjectStore;
 import io.delayline.ops.source.table.Table;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.ConfigurationException;
@@ -188,7 +187,7 @@ public final class RecoveryRun {
         tables.ownIsCopy(),
         cluster,
         offsets,
-        new RecoveryBucket(new RetryingObjectStore(resources.table().objects()), deletedBucket),
+        new RecoveryBucket(resources.table().outlastingOutages().objects(), deletedBucket),
         resources.queue(),
         resources.host());
   }

@@ -6,8 +6,6 @@ import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.fact.output.Outputs;
 import io.delayline.ops.fact.stored.BundleReader;
-import io.delayline.ops.source.table.RetryingObjectStore;
-import io.delayline.ops.source.table.Table;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,12 +136,7 @@ final class PendingReader {
    */
   Instant readMessages(
       MessageSink sink, Effort effort, boolean payload, Consumer<String> progress) {
-    Table table = sources.table();
-    var bundles =
-        new BundleReader(
-            effort.isInteractive()
-                ? table::objects
-                : () -> new RetryingObjectStore(table.objects()));
+    var bundles = new BundleReader(sources.table()::objects);
     var check =
         new CandidateCheck(sources, filter, range, bundles, delivered, payload, sink, this::note);
     Instant reached =

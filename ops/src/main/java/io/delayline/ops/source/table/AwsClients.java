@@ -53,6 +53,7 @@ public final class AwsClients implements AutoCloseable {
         name,
         plain,
         DynamoStores::withRetries,
+        retriedObjects,
         new Lazy<>(() -> new DynamoTableMaintenance(dynamo.get(), name, metrics)));
   }
 
@@ -89,14 +90,17 @@ public final class AwsClients implements AutoCloseable {
     private final String name;
     private final Supplier<DynamoStores> plain;
     private final Supplier<DynamoStores> stores;
+    private final Supplier<ObjectStore> bucket;
     private final Supplier<TableMaintenance> maintenance;
 
     DynamoTable(
         String name,
         Supplier<DynamoStores> plain,
         UnaryOperator<DynamoStores> retries,
+        Supplier<ObjectStore> bucket,
         Supplier<TableMaintenance> maintenance) {
       this.maintenance = maintenance;
+      this.bucket = bucket;
       this.name = name;
       this.plain = plain;
       this.stores = new Lazy<>(() -> retries.apply(plain.get()));
@@ -124,13 +128,17 @@ public final class AwsClients implements AutoCloseable {
 
     @Override
     public ObjectStore objects() {
-      return retriedObjects.get();
+      return bucket.get();
     }
 
     @Override
     public Table outlastingOutages() {
       return new DynamoTable(
-          name, plain, each -> each.through(() -> new BulkCaller(BulkRetrier.SHARED)), maintenance);
+          name,
+          plain,
+          each -> each.through(() -> new BulkCaller(BulkRetrier.SHARED)),
+          () -> new RetryingObjectStore(objects.get(), retriedObjects.get()),
+          maintenance);
     }
   }
 }

@@ -6,17 +6,19 @@ import io.delayline.runtime.CallPurpose;
 import java.util.Optional;
 
 /**
- * Retries reads for a minute or more, so that a long command is not lost. Writes are not retried,
- * because a failed one falls back to the table.
+ * Retries reads for a minute or more, so that a long command is not lost. Writes keep their usual
+ * retries, because a failed one falls back to the table.
+ *
+ * @param reads makes one attempt
  */
-public record RetryingObjectStore(ObjectStore store) implements ObjectStore {
+record RetryingObjectStore(ObjectStore reads, ObjectStore writes) implements ObjectStore {
   @Override
   public void put(String bucket, String key, byte[] bytes, CallPurpose purpose) {
-    store.put(bucket, key, bytes, purpose);
+    writes.put(bucket, key, bytes, purpose);
   }
 
   @Override
   public Optional<byte[]> read(ObjectRange range, CallPurpose purpose) {
-    return BulkRetrier.SHARED.get(() -> store.read(range, purpose));
+    return BulkRetrier.SHARED.get(() -> reads.read(range, purpose));
   }
 }

@@ -25,6 +25,6 @@ public interface Table {
 
   ObjectStore objects();
 
-  /** Returns the same table, whose stores outlast an outage of minutes, for a long command. */
+  /** Returns the same table, whose stores and reads of S3 outlast an outage of minutes. */
   Table outlastingOutages();
 }

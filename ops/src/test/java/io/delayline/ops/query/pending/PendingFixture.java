@@ -156,7 +156,7 @@ final class PendingFixture {
 
   PendingSources sources() {
     InstallationPorts ports = ports();
-    return PendingSources.read(ports.table(), kafka, ports.own(), ports.host());
+    return PendingSources.read(ports.table().outlastingOutages(), kafka, ports.own(), ports.host());
   }
 
   InstallationPorts ports() {

@@ -35,6 +35,6 @@ public record InMemoryTable(DynamoStores stores, TableMaintenance maintenance, O
 
   @Override
   public Table outlastingOutages() {
-    return this;
+    return new InMemoryTable(stores, maintenance, new RetryingObjectStore(objects, objects));
   }
 }
