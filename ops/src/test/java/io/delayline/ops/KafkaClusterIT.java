@@ -93,7 +93,7 @@ class KafkaClusterIT extends ClusterContract {
     try (var consumer = OperatorClients.consumer(cluster.settings())) {
       consumer.assign(List.of(new TopicPartition(topic, 0), new TopicPartition(topic, 1)));
       consumer.seekToBeginning(consumer.assignment());
-      OperatorClients.limitFetches(consumer, cluster.settings(), 64 << 10);
+      OperatorClients.fetchLimiter(consumer, cluster.settings()).accept(64 << 10);
 
       assertThat(consumer.poll(Duration.ofMinutes(1)).count()).isOne();
     }

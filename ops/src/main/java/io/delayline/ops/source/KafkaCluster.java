@@ -63,7 +63,7 @@ public final class KafkaCluster implements Cluster {
     this.httpPort = httpPort;
     this.admin = new Lazy<>(() -> new KafkaClientFactory(settings.get()).admin(TIMEOUT));
     this.consumerAdmin =
-        new Lazy<>(() -> new KafkaClientFactory(asConsumer(settings.get())).admin(TIMEOUT));
+        new Lazy<>(() -> OperatorClients.adminLike(settings.get(), settings.get().consumer()));
     Supplier<ClusterAdmin> ofConsumers =
         () ->
             (settings.get().consumer().equals(settings.get().admin()) ? admin : consumerAdmin)
@@ -83,11 +83,6 @@ public final class KafkaCluster implements Cluster {
     this.readers = shared.readers;
     this.uncommittedReaders = shared.uncommittedReaders;
     this.timeout = timeout;
-  }
-
-  /** The consumers' own settings may hold other credentials than the admin's. */
-  private static KafkaSettings asConsumer(KafkaSettings kafka) {
-    return new KafkaSettings(kafka.common(), Map.of(), Map.of(), kafka.consumer());
   }
 
   @Override
@@ -285,15 +280,13 @@ public final class KafkaCluster implements Cluster {
 
   @Override
   public TopicFollower follow(Collection<String> topics, boolean fromBeginning) {
-    return new KafkaTopicFollower(
-        OperatorClients.consumer(settings()), settings(), topics, fromBeginning);
+    return readers.follower(topics, fromBeginning);
   }
 
   @Override
   public TopicFollower followWithNewTopics(Collection<String> topics, Consumer<String> warnings) {
-    var consumer = OperatorClients.consumer(settings());
-    var _ = new KafkaTopicFollower(consumer, settings(), topics, false); // assigns them
-    return call("Listing the topics", () -> new NewTopicsFollower(consumer, warnings));
+    KafkaTopicFollower follower = readers.follower(topics, false);
+    return call("Listing the topics", () -> follower.withNewTopics(warnings));
   }
 
   @Override

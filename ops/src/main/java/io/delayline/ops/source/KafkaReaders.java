@@ -1,15 +1,15 @@
 package io.delayline.ops.source;
 
 import io.delayline.adapter.kafka.ClusterAdmin;
-import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.adapter.kafka.OperatorClients;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.common.KafkaException;
 
 /**
  * Lets a command's readers take turns with one consumer, because a broker with IAM accepts only a
@@ -43,18 +43,21 @@ final class KafkaReaders implements AutoCloseable {
         consumer, settings.get(), this::partitionCount, () -> keep(consumer));
   }
 
+  /** A follower gets a new consumer, because a reader has limited the fetches of its own. */
+  KafkaTopicFollower follower(Collection<String> topics, boolean fromBeginning) {
+    var consumer = open();
+    var reader =
+        new KafkaTopicReader(consumer, settings.get(), this::partitionCount, consumer::close);
+    return new KafkaTopicFollower(consumer, reader, topics, fromBeginning);
+  }
+
   /** A consumer that has waited in the pool would miss the partitions that were added since. */
   private int partitionCount(String topic) {
     return admin.get().partitionCount(topic);
   }
 
-  /** A consumer would report a wrong address only as a timeout of some later call. */
   private Consumer<byte[], byte[]> open() {
-    try {
-      admin.get().clusterId();
-    } catch (KafkaException e) {
-      throw KafkaProblems.unavailable(settings.get(), "Connecting to Kafka", e);
-    }
+    OperatorClients.requireReachable(settings.get(), admin.get());
     return factory.apply(settings.get());
   }
 

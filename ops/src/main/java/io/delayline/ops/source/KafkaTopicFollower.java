@@ -1,6 +1,5 @@
 package io.delayline.ops.source;
 
-import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.consumer.ConsumerRecordMapper;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.terminal.ProgressReporter;
@@ -19,11 +18,11 @@ final class KafkaTopicFollower implements TopicFollower {
   /** Closes the consumer if it fails. */
   KafkaTopicFollower(
       org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer,
-      KafkaSettings settings,
+      KafkaTopicReader reader,
       Collection<String> topics,
       boolean fromBeginning) {
     this.consumer = consumer;
-    this.reader = new KafkaTopicReader(consumer, settings);
+    this.reader = reader;
     this.names = String.join(", ", topics);
     try (var _ = ProgressReporter.start("Connecting to Kafka")) {
       run(() -> assign(topics, fromBeginning));
@@ -35,7 +34,9 @@ final class KafkaTopicFollower implements TopicFollower {
 
   private void assign(Collection<String> topics, boolean fromBeginning) {
     List<TopicPartition> partitions =
-        topics.stream().flatMap(topic -> reader.partitions(topic).stream()).toList();
+        topics.stream()
+            .flatMap(topic -> reader.reading(topic, () -> reader.partitions(topic)).stream())
+            .toList();
     consumer.assign(partitions);
     if (fromBeginning) {
       consumer.seekToBeginning(partitions);
@@ -43,6 +44,11 @@ final class KafkaTopicFollower implements TopicFollower {
       consumer.seekToEnd(partitions);
     }
     partitions.forEach(consumer::position); // Seeks are lazy; position() resolves them now.
+  }
+
+  /** Hands the consumer over to a follower that also reads the topics that are created later. */
+  TopicFollower withNewTopics(Consumer<String> warnings) {
+    return new NewTopicsFollower(consumer, warnings);
   }
 
   @Override

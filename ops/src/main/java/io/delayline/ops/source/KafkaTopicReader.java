@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -35,7 +35,6 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /** Reads with a consumer that has no group. */
 final class KafkaTopicReader implements TopicReader {
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
-  private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
   private static final long MAX_FETCHED_BYTES = 8 << 20;
@@ -56,6 +55,7 @@ final class KafkaTopicReader implements TopicReader {
   private final KafkaSettings settings;
   private final ToIntFunction<String> partitionCounts;
   private final Runnable release;
+  private final LongConsumer fetchLimiter;
 
   /** Each is read again only for a record beyond its end. */
   private final Map<TopicPartition, Offsets> offsets = new HashMap<>();
@@ -66,17 +66,6 @@ final class KafkaTopicReader implements TopicReader {
   private long fetchedBytes;
 
   private boolean hasFailed;
-
-  /** Creates a reader that asks the consumer for a topic's partitions, and closes it. */
-  KafkaTopicReader(Consumer<byte[], byte[]> consumer, KafkaSettings settings) {
-    this(
-        consumer,
-        settings,
-        topic ->
-            Objects.requireNonNullElse(consumer.partitionsFor(topic, METADATA_TIMEOUT), List.of())
-                .size(),
-        consumer::close);
-  }
 
   /**
    * @param release takes the consumer back at the end, unless it has failed
@@ -90,6 +79,7 @@ final class KafkaTopicReader implements TopicReader {
     this.settings = settings;
     this.partitionCounts = partitionCounts;
     this.release = release;
+    this.fetchLimiter = OperatorClients.fetchLimiter(consumer, settings);
   }
 
   @Override
@@ -253,8 +243,7 @@ final class KafkaTopicReader implements TopicReader {
       if (deadline != null && deadline.hasPassed()) {
         return false;
       }
-      OperatorClients.limitFetches(
-          consumer, settings, Math.max(MIN_FETCH_BYTES, (bytes + fetchedBytes) / FETCH_SHARE));
+      fetchLimiter.accept(Math.max(MIN_FETCH_BYTES, (bytes + fetchedBytes) / FETCH_SHARE));
       ConsumerRecords<byte[], byte[]> batch = consumer.poll(POLL_TIMEOUT);
       batches.accept(batch);
       for (ConsumerRecord<byte[], byte[]> record : batch) {

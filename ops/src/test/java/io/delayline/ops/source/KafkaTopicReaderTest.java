@@ -15,7 +15,6 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.MockConsumer;
-import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,12 +60,14 @@ class KafkaTopicReaderTest {
       };
 
   private final TopicReader reader =
-      new KafkaTopicReader(consumer, new KafkaSettings(Map.of(), Map.of(), Map.of(), Map.of()));
+      new KafkaTopicReader(
+          consumer,
+          new KafkaSettings(Map.of(), Map.of(), Map.of(), Map.of()),
+          _ -> 1,
+          consumer::close);
 
   @BeforeEach
-  @SuppressWarnings("NullAway") // The partition needs no leader.
   void createTopic() {
-    consumer.updatePartitions("delay", List.of(new PartitionInfo("delay", 0, null, null, null)));
     consumer.updateBeginningOffsets(Map.of(PARTITION, 0L));
   }
 

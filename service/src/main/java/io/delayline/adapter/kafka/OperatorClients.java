@@ -6,6 +6,8 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -27,22 +29,31 @@ public final class OperatorClients {
   private OperatorClients() {}
 
   /**
+   * Creates an admin client with the settings of another client, which may hold its credentials.
+   */
+  public static ClusterAdmin adminLike(KafkaSettings settings, Map<String, String> overrides) {
+    return new KafkaClientFactory(
+            new KafkaSettings(settings.common(), Map.of(), Map.of(), overrides))
+        .admin(CONNECT_TIMEOUT);
+  }
+
+  /**
    * Fails fast if Kafka is unavailable; a consumer would wait for a minute.
    *
    * @throws ServiceUnavailableException if Kafka does not respond in time
    */
-  public static void requireReachable(KafkaSettings settings, Duration timeout) {
-    try (ClusterAdmin admin = new KafkaClientFactory(settings).admin(timeout)) {
+  public static void requireReachable(KafkaSettings settings, ClusterAdmin admin) {
+    try {
       admin.clusterId();
     } catch (KafkaException e) {
       throw KafkaProblems.unavailable(settings, "Connecting to Kafka", e);
     }
   }
 
-  /** Connects with a client's own settings, which may hold other credentials than the admin's. */
   private static void requireReachable(KafkaSettings settings, Map<String, String> overrides) {
-    requireReachable(
-        new KafkaSettings(settings.common(), Map.of(), Map.of(), overrides), CONNECT_TIMEOUT);
+    try (ClusterAdmin admin = adminLike(settings, overrides)) {
+      requireReachable(settings, admin);
+    }
   }
 
   /** Creates a {@code read_committed} consumer for manual assignment. It commits no offsets. */
@@ -65,14 +76,17 @@ public final class OperatorClients {
     return consumer;
   }
 
-  /** Limits a consumer's next fetches, never to more than its settings allow. */
-  public static void limitFetches(
-      Consumer<byte[], byte[]> consumer, KafkaSettings settings, long bytes) {
-    if (consumer instanceof KafkaConsumer) {
-      Object configured = settings.forToolConsumer().get(ConsumerConfig.FETCH_MAX_BYTES_CONFIG);
-      ClassicConsumerInternals.setFetchMaxBytes(
-          consumer, (int) Math.min(bytes, Long.parseLong(String.valueOf(configured))));
+  /** Returns what limits a consumer's next fetches, never to more than its settings allow. */
+  public static LongConsumer fetchLimiter(
+      Consumer<byte[], byte[]> consumer, KafkaSettings settings) {
+    if (!(consumer instanceof KafkaConsumer)) {
+      return _ -> {};
     }
+    long max =
+        Long.parseLong(
+            String.valueOf(settings.forToolConsumer().get(ConsumerConfig.FETCH_MAX_BYTES_CONFIG)));
+    IntConsumer setter = ClassicConsumerInternals.fetchMaxBytesSetter(consumer);
+    return bytes -> setter.accept((int) Math.min(bytes, max));
   }
 
   /** Creates a non-transactional producer that never creates topics. */

@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.KafkaClient;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -60,13 +61,14 @@ public final class ClassicConsumerInternals implements ConsumerInternals {
     return new ClassicConsumerInternals(consumer, maxRecordBytes);
   }
 
-  /** Changes {@code fetch.max.bytes} of an open consumer. A larger batch is still returned. */
-  public static void setFetchMaxBytes(Consumer<byte[], byte[]> consumer, int bytes) {
+  /** Returns what changes {@code fetch.max.bytes}. A larger batch is still returned. */
+  public static IntConsumer fetchMaxBytesSetter(Consumer<byte[], byte[]> consumer) {
     Object delegate = PrivateField.read(consumer, "delegate", Object.class);
     Fetcher<?, ?> fetcher = PrivateField.read(delegate, "fetcher", Fetcher.class);
     FetchConfig config =
         new PrivateField(AbstractFetch.class, "fetchConfig").get(fetcher, FetchConfig.class);
-    new PrivateField(FetchConfig.class, "maxBytes").set(config, bytes);
+    var maxBytes = new PrivateField(FetchConfig.class, "maxBytes");
+    return bytes -> maxBytes.set(config, bytes);
   }
 
   @Override
