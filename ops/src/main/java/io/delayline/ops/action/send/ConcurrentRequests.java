@@ -17,6 +17,7 @@ import io.delayline.model.RetryId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.action.OperatorRecords;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.base.Lazy;
 import io.delayline.ops.fact.id.IdRecords;
@@ -62,9 +63,32 @@ final class ConcurrentRequests implements AutoCloseable {
   private static final Set<String> TIMES =
       Set.of(HeaderNames.FOR, HeaderNames.UNTIL, HeaderNames.LEVEL, HeaderNames.SPREAD);
 
+  /** A record that this command has not written. */
+  private record Other(SourceRecord source, DecodedRecord decoded) {
+    boolean isBefore(RecordPosition own) {
+      RecordPosition position = RecordPosition.of(source);
+      return position.sharesPartition(own)
+          ? position.origin().offset() < own.origin().offset()
+          : !WriteOrder.BY_TIMESTAMP.isAfter(position, own);
+    }
+
+    boolean isRequestById() {
+      return decoded instanceof IndexedRecord(IndexEntry entry, _)
+          && entry.kind() == EntryKind.REQUEST
+          && entry.upTo().isEmpty();
+    }
+
+    boolean cancels(Optional<Instant> due) {
+      DecodedRecord request =
+          decoded instanceof IndexedRecord(_, var inner) ? inner.orElse(decoded) : decoded;
+      return request instanceof CancelRecord(var cancel, _)
+          && due.equals(Optional.of(cancel.subject().due()));
+    }
+  }
+
   /** An id that this command replaces, until the topic has been read up to the replacement. */
   private static final class Claim {
-    final List<SourceRecord> others = new ArrayList<>();
+    final List<Other> others = new ArrayList<>();
     Optional<Instant> replacedDue = Optional.empty();
     @Nullable RecordPosition last;
   }
@@ -122,29 +146,27 @@ final class ConcurrentRequests implements AutoCloseable {
 
   private boolean visit(SourceRecord record) {
     next.put(SourcePartition.of(record.origin()), record.origin().offset() + 1);
-    if (!ownUnread.remove(record.origin())) {
-      for (IndexKey key : keysOf(record)) {
+    IndexKey written = IdRecords.keyOf(record).orElse(null);
+    if (!ownUnread.remove(record.origin()) && written != null) {
+      var other = new Other(record, records.decode(record));
+      for (IndexKey key : keysOf(written, other)) {
         unapplied.put(key, record.origin());
-        Claim claim = claims.get(key);
-        if (claim != null) {
-          claim.others.add(record);
-        }
+        Optional.ofNullable(claims.get(key)).ifPresent(claim -> claim.others.add(other));
       }
     }
     return true;
   }
 
   /** A cancel can have its id in JSON quotes, or name a retry. A rejected record has no effect. */
-  private List<IndexKey> keysOf(SourceRecord record) {
-    IndexKey key = IdRecords.keyOf(record).orElse(null);
-    if (key == null || records.decode(record) instanceof DecodedRecord.Rejected) {
+  private static List<IndexKey> keysOf(IndexKey key, Other record) {
+    if (record.decoded() instanceof DecodedRecord.Rejected) {
       return List.of();
     }
     Stream<ApplicationId> meanings =
         Stream.concat(
             QuotedText.parseJson(key.delayId()).map(ApplicationId::new).stream(),
             DerivedIds.parseRetryId(key.delayId()).map(RetryId::application).stream());
-    return HeaderNormalizer.contains(record.headers(), HeaderNames.CANCEL)
+    return HeaderNormalizer.contains(record.source().headers(), HeaderNames.CANCEL)
         ? Stream.concat(Stream.of(key), meanings.map(id -> new IndexKey(key.topic(), id))).toList()
         : List.of(key);
   }
@@ -200,66 +222,45 @@ final class ConcurrentRequests implements AutoCloseable {
    * A repeated request by id also removes what the application wrote after it, so those records are
    * repeated too.
    */
-  private List<ProducerRecord<byte[], byte[]>> repeats(
+  private static List<ProducerRecord<byte[], byte[]>> repeats(
       IndexKey key, Claim claim, RecordPosition own) {
-    List<SourceRecord> overtaken =
-        claim.others.stream().filter(each -> isBefore(RecordPosition.of(each), own)).toList();
-    List<SourceRecord> later =
-        claim.others.stream().filter(each -> !isBefore(RecordPosition.of(each), own)).toList();
-    if (overtaken.isEmpty() || later.stream().anyMatch(this::isRequestById)) {
+    List<Other> overtaken = claim.others.stream().filter(each -> each.isBefore(own)).toList();
+    List<Other> later = claim.others.stream().filter(each -> !each.isBefore(own)).toList();
+    if (overtaken.isEmpty() || later.stream().anyMatch(Other::isRequestById)) {
       return List.of();
     }
-    List<SourceRecord> repeated = new ArrayList<>();
+    List<ProducerRecord<byte[], byte[]>> repeated = new ArrayList<>();
     boolean endsReplacement = false;
-    for (SourceRecord record : overtaken) {
-      if (isRequestById(record)) {
+    for (Other record : overtaken) {
+      if (record.isRequestById()) {
         repeated.clear();
         endsReplacement = true;
-      } else if (!endsReplacement && cancels(record, claim.replacedDue)) {
-        repeated.addFirst(cancelById(key, record));
+      } else if (!endsReplacement && record.cancels(claim.replacedDue)) {
+        repeated.addFirst(cancelById(key, record.source().key(), own.origin()));
         endsReplacement = true;
       }
-      repeated.add(record);
+      repeated.add(copy(record, own.origin()));
     }
-    repeated.addAll(endsReplacement ? later : List.of());
-    return repeated.stream().map(record -> copy(record, own.origin())).toList();
+    if (endsReplacement) {
+      later.forEach(record -> repeated.add(copy(record, own.origin())));
+    }
+    return repeated;
   }
 
-  private static boolean isBefore(RecordPosition record, RecordPosition own) {
-    return record.sharesPartition(own)
-        ? record.origin().offset() < own.origin().offset()
-        : !WriteOrder.BY_TIMESTAMP.isAfter(record, own);
-  }
-
-  private boolean isRequestById(SourceRecord record) {
-    return records.decode(record) instanceof IndexedRecord(IndexEntry entry, _)
-        && entry.kind() == EntryKind.REQUEST
-        && entry.upTo().isEmpty();
-  }
-
-  private boolean cancels(SourceRecord record, Optional<Instant> due) {
-    DecodedRecord decoded = records.decode(record);
-    DecodedRecord request =
-        decoded instanceof IndexedRecord(_, var inner) ? inner.orElse(decoded) : decoded;
-    return request instanceof CancelRecord(var cancel, _)
-        && due.equals(Optional.of(cancel.subject().due()));
-  }
-
-  private static SourceRecord cancelById(IndexKey key, SourceRecord like) {
-    List<Header> headers =
-        List.of(
-            Header.of(HeaderNames.TOPIC, key.topic()),
-            Header.of(HeaderNames.ID, key.delayId()),
-            Header.of(HeaderNames.CANCEL, "true"));
-    return new SourceRecord(like.origin(), like.timestamp(), like.key(), null, headers);
+  private static ProducerRecord<byte[], byte[]> cancelById(
+      IndexKey id, byte @Nullable [] key, RecordOrigin beside) {
+    var cancel =
+        OperatorRecords.forDelayTopic(beside.topic()).cancel(id.topic(), key, id.delayId());
+    return new ProducerRecord<>(beside.topic(), beside.partition(), key, null, cancel.headers());
   }
 
   /** The copy of a message keeps its due time, and so its {@code delayed-id}. */
-  private ProducerRecord<byte[], byte[]> copy(SourceRecord record, RecordOrigin beside) {
+  private static ProducerRecord<byte[], byte[]> copy(Other other, RecordOrigin beside) {
+    SourceRecord record = other.source();
     List<Header> headers = HeaderNormalizer.normalize(record.headers());
     if (!SeriesHeaderParser.isSeries(headers)) {
-      records
-          .decode(record)
+      other
+          .decoded()
           .messageToDeliver()
           .ifPresent(message -> {
             headers.removeIf(header -> TIMES.contains(header.name()));
