@@ -59,16 +59,9 @@ final class FindReport {
   private final Set<MessageFacts> shown = new LinkedHashSet<>();
   private final List<Entry> entries = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
-  private boolean isByPosition;
 
   FindReport(IdFacts id) {
     this.id = id;
-  }
-
-  /** Keeps a replaced record that has the due time of its replacement, because it was asked for. */
-  FindReport byPosition() {
-    isByPosition = true;
-    return this;
   }
 
   /** Adds messages, and after them their replacements. */
@@ -318,10 +311,6 @@ final class FindReport {
     Map<List<?>, MessageStatus> distinct = new LinkedHashMap<>();
     for (Entry entry : entries) {
       MessageStatus status = entry.status();
-      if (!isByPosition && isReplacedByItsCopy(status)) {
-        notes.add(MessageStatusText.replacedByCopy(status));
-        continue;
-      }
       var record = status.state() == MessageState.PARKED ? status.message() : null;
       if (distinct.putIfAbsent(
                   Arrays.asList(status.id(), status.due(), status.evidence(), record), status)
@@ -334,6 +323,14 @@ final class FindReport {
   }
 
   /** A replacement that was written twice has replaced itself, which is no move to show. */
+  FindReport withoutRepeatedMoves() {
+    List<Entry> repeated =
+        entries.stream().filter(each -> isReplacedByItsCopy(each.status())).toList();
+    repeated.forEach(each -> notes.add(MessageStatusText.replacedByCopy(each.status())));
+    entries.removeAll(repeated);
+    return this;
+  }
+
   private boolean isReplacedByItsCopy(MessageStatus status) {
     return movesNowhere(status)
         && entries.stream()

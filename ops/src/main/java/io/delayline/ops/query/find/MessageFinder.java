@@ -134,8 +134,7 @@ public record MessageFinder(FindSources sources, FindOptions options) {
     IdSelector selector = state.selector();
     var id = new IdFacts(sources, options, kafka, state, selector.key());
     if (selector.messageId().isPresent()) {
-      return findOne(
-          new FindReport(id), selectedByDueTime(id, selector.messageId().get()), state.series());
+      return findByDueTime(id, selector.messageId().get());
     }
     return isIndexed
         ? findIndexed(id, shortDelays(state, written))
@@ -171,13 +170,11 @@ public record MessageFinder(FindSources sources, FindOptions options) {
         .orElseGet(() -> id.of(given));
   }
 
-  private static FindResult findOne(
-      FindReport empty, MessageFacts message, Optional<StoredSeries> series) {
-    FindReport report = empty.withMessages(List.of(message));
-    return report.build(
-        series,
-        new EventHistory(message.shared.key.topic(), message.id.delayId(), message.id.due()),
-        report.written());
+  private static FindResult findByDueTime(IdFacts id, MessageId given) {
+    MessageFacts message = selectedByDueTime(id, given);
+    FindReport report = new FindReport(id).withMessages(List.of(message));
+    Optional<Instant> written = report.written();
+    return report.withoutRepeatedMoves().build(id.state.series(), historyOf(message), written);
   }
 
   private FindResult findIndexed(IdFacts id, List<IndexedMessage> shortDelays) {
@@ -223,8 +220,13 @@ public record MessageFinder(FindSources sources, FindOptions options) {
   private FindResult complete(
       IdFacts id, FindReport report, List<String> checked, Optional<Instant> historySince) {
     return (id.state.selector().isWholeId() ? report.withUnindexedRecords() : report)
+        .withoutRepeatedMoves()
         .orAbsent(checked)
         .build(id.state.series(), historyOf(id.state), historySince);
+  }
+
+  private static EventHistory historyOf(MessageFacts message) {
+    return new EventHistory(message.shared.key.topic(), message.id.delayId(), message.id.due());
   }
 
   /** The id index omits very short retries, so it is asked for an application's id of that form. */
@@ -283,7 +285,9 @@ public record MessageFinder(FindSources sources, FindOptions options) {
         DerivedIds.parseRetryId(record.id().delayId())
             .filter(each -> each.application().equals(application));
     IdFacts id = factsOf(new IdSelector(topic, application, retry, record.due()));
-    return findOne(new FindReport(id).byPosition(), id.of(record), Optional.empty());
+    MessageFacts message = id.of(record);
+    FindReport report = new FindReport(id).withMessages(List.of(message));
+    return report.build(Optional.empty(), historyOf(message), report.written());
   }
 
   private FindResult findDefinition(IndexEntry definition) {
@@ -297,6 +301,7 @@ public record MessageFinder(FindSources sources, FindOptions options) {
                     .map(id::of)
                     .toList());
     return (series.isEmpty() ? report.withUnindexedRecords() : report)
+        .withoutRepeatedMoves()
         .orAbsent(List.of(MessageStatusText.ID_INDEX))
         .build(series, historyOf(id.state), Optional.of(definition.position().timestamp()));
   }
