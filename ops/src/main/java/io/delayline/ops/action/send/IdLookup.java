@@ -26,8 +26,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the installation knows about the ids of an input. A failure throws as the table or the
@@ -35,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IdLookup {
   private static final int LATEST_ENTRIES = 20;
-
-  /** A replica can still deliver a message for so long after its purge. */
-  private static final Duration PURGE_DELAY = Duration.ofSeconds(10);
 
   private static final Duration UNREAD_SCAN_TIME = Duration.ofSeconds(3);
 
@@ -78,7 +75,12 @@ public final class IdLookup {
    * @param entries those that are neither expired nor purged
    * @param isPartial whether the id may have earlier entries
    */
-  record Facts(Status status, List<IndexEntry> entries, boolean isPartial, Replaced replaced) {}
+  record Facts(Status status, List<IndexEntry> entries, boolean isPartial, Replaced replaced) {
+    /** Only a known id has something to replace. */
+    Facts withReplaced(Supplier<Replaced> read) {
+      return status == Status.KNOWN ? new Facts(status, entries, isPartial, read.get()) : this;
+    }
+  }
 
   /** The entries that the replicas will write for the records that they have not committed. */
   record Unread(Map<IndexKey, List<IndexEntry>> entries, boolean isComplete) {}
@@ -124,13 +126,14 @@ public final class IdLookup {
     return ConcurrentReads.map(
         lines,
         line -> {
-          IndexEntry own = unindexed.get(keyOf(line));
-          return own == null
-              ? facts(keyOf(line), ofLine.apply(line), needsWaiting ? this::replaced : null)
-              : facts(
-                  own.key(),
-                  new IdIndexQuery.Entries(List.of(own), false),
-                  _ -> new Replaced(Waiting.GENERATED_ID));
+          IndexKey key = keyOf(line);
+          IndexEntry own = unindexed.get(key);
+          if (own != null) {
+            return facts(own.key(), new IdIndexQuery.Entries(List.of(own), false))
+                .withReplaced(() -> new Replaced(Waiting.GENERATED_ID));
+          }
+          Facts facts = facts(key, ofLine.apply(line));
+          return needsWaiting ? facts.withReplaced(() -> replaced(key)) : facts;
         });
   }
 
@@ -141,13 +144,13 @@ public final class IdLookup {
   /** Returns the facts of an id with all its entries, however many there are. */
   Facts readAll(IndexKey key) {
     List<IndexEntry> all = reader.table().stores().idIndex().entriesOf(key, Integer.MAX_VALUE);
-    return facts(key, new IdIndexQuery.Entries(all, false), null);
+    return facts(key, new IdIndexQuery.Entries(all, false));
   }
 
-  private Facts facts(
-      IndexKey key, IdIndexQuery.Entries stored, @Nullable Function<IndexKey, Replaced> replaced) {
+  private Facts facts(IndexKey key, IdIndexQuery.Entries stored) {
     List<IndexEntry> live = stored.list().stream().filter(each -> !isExpired(each)).toList();
-    List<IndexEntry> kept = live.stream().filter(each -> !isPurged(each)).toList();
+    List<IndexEntry> kept =
+        live.stream().filter(each -> !reader.withdrawals().isPurged(each)).toList();
     boolean isGone =
         kept.stream().allMatch(each -> each.kind() == EntryKind.MESSAGE && each.message().isEmpty())
             && (live.isEmpty() || kept.size() < live.size())
@@ -155,16 +158,13 @@ public final class IdLookup {
                 .flatMap(each -> each.message().stream())
                 .noneMatch(each -> !each.series() && reader.withdrawals().hasCancel(each));
     if (isGone && stored.isPartial()) {
-      Facts all = readAll(key);
-      return all.status() == Status.KNOWN && replaced != null
-          ? new Facts(Status.KNOWN, all.entries(), false, replaced.apply(key))
-          : all;
+      return readAll(key);
     }
     return new Facts(
         !isGone ? Status.KNOWN : live.isEmpty() ? Status.ABSENT : Status.PURGED,
         kept,
         stored.isPartial(),
-        isGone || replaced == null ? new Replaced(Waiting.NOTHING) : replaced.apply(key));
+        new Replaced(Waiting.NOTHING));
   }
 
   /** DynamoDB deletes an expired entry at no fixed time. That of a series has no fixed expiry. */
@@ -173,19 +173,6 @@ public final class IdLookup {
         && entry
             .expiry(entry.position().timestamp(), reader.config().parking().ttlGrace())
             .isBefore(reader.wall().instant());
-  }
-
-  /** Whether a purge has kept, or will keep, the message or every occurrence from arriving. */
-  private boolean isPurged(IndexEntry entry) {
-    if (entry.scheduled().isEmpty()) {
-      return false;
-    }
-    PurgeRules purges = reader.withdrawals().purges().rules();
-    return Stream.concat(purges.rules().stream(), purges.ended().stream())
-        .anyMatch(rule ->
-            rule.covers(entry.key().topic(), entry.position().timestamp(), entry.due())
-                && entry.due().isAfter(rule.createdAt().plus(PURGE_DELAY))
-                && (!entry.isSeries() || purges.rules().contains(rule)));
   }
 
   /** Call it before {@link #read}, so that no record is missed on its way into the index. */
@@ -216,7 +203,9 @@ public final class IdLookup {
    */
   boolean isRepeat(OutgoingRecord line, Facts facts, List<IndexEntry> unread) {
     Optional<Instant> due = line.fixedDue();
-    return Stream.concat(facts.entries().stream(), unread.stream().filter(each -> !isPurged(each)))
+    return Stream.concat(
+            facts.entries().stream(),
+            unread.stream().filter(each -> !reader.withdrawals().isPurged(each)))
         .flatMap(each -> each.message().stream())
         .filter(message -> !message.series() && due.stream().allMatch(message.due()::equals))
         .filter(message -> !hasRequestAfter(unread, message.position()))

@@ -1,7 +1,9 @@
 package io.delayline.ops.fact.withdrawal;
 
+import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.requests.check.CancelStatusQuery;
 import io.delayline.feature.requests.check.CancelVerdict;
+import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Tells which markers, purges and ends of series keep a message from arriving. It connects on first
@@ -37,6 +40,9 @@ public final class Withdrawals {
 
   /** So many messages of a listing get a lookup each, before further ones share their reads. */
   private static final int SINGLE_LOOKUPS = 500;
+
+  /** A replica can still deliver a message for so long after its purge. */
+  private static final Duration PURGE_DELAY = Duration.ofSeconds(10);
 
   private final Table table;
   private final InstantSource wall;
@@ -128,6 +134,22 @@ public final class Withdrawals {
 
   public boolean isPurged(DelayedMessage message) {
     return purges().rules().find(message).isPresent();
+  }
+
+  /**
+   * Returns whether a purge has certainly kept, or will keep, an entry's message or every
+   * occurrence from arriving. The message may be long past, so ended rules count too.
+   */
+  public boolean isPurged(IndexEntry entry) {
+    if (entry.scheduled().isEmpty()) {
+      return false;
+    }
+    PurgeRules purges = purges().rules();
+    return Stream.concat(purges.rules().stream(), purges.ended().stream())
+        .anyMatch(rule ->
+            rule.covers(entry.key().topic(), entry.position().timestamp(), entry.due())
+                && entry.due().isAfter(rule.createdAt().plus(PURGE_DELAY))
+                && (!entry.isSeries() || purges.rules().contains(rule)));
   }
 
   /**
