@@ -8,19 +8,17 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 
 /**
- * The first line of each key, in 16 bytes. It keeps only a hash of 63 bits, so two of ten million
- * keys are mistaken for each other in one of 180,000 inputs.
+ * A number for the first line of each key, in 16 bytes. Of the key it keeps only a hash of 63 bits,
+ * so two of ten million keys are mistaken for each other in one of 180,000 inputs.
  */
 final class FirstLines {
   /** A slot's share of the old and the new table while the table doubles. */
   private static final int PEAK_SLOT_BYTES = 24;
 
-  record First(long line, int content) {}
-
   private final long maxSlots;
   private final MessageDigest digest;
 
-  /** Open addressing. Each slot has a hash other than 0, followed by the line and the content. */
+  /** Open addressing. Each slot has a hash other than 0, followed by the number. */
   private long[] table = new long[2 * 16];
 
   private int size;
@@ -39,29 +37,27 @@ final class FirstLines {
     return size + 2 <= maxSlots * 3 / 4;
   }
 
-  /** Returns the key's earlier line, or else notes this one. */
-  Optional<First> add(String key, long line, int content) {
+  /** Returns the number of the key's earlier line, or else notes this one. */
+  Optional<Long> add(String key, long number) {
     long hash = hash(key);
     int at = slotOf(hash);
     if (table[at] != 0) {
       return firstAt(at);
     }
     table[at] = hash;
-    table[at + 1] = line << Integer.SIZE | Integer.toUnsignedLong(content);
+    table[at + 1] = number;
     if (++size > table.length / 2 * 3 / 4) {
       grow();
     }
     return Optional.empty();
   }
 
-  Optional<First> find(String key) {
+  Optional<Long> find(String key) {
     return size == 0 ? Optional.empty() : firstAt(slotOf(hash(key)));
   }
 
-  private Optional<First> firstAt(int at) {
-    return table[at] == 0
-        ? Optional.empty()
-        : Optional.of(new First(table[at + 1] >>> Integer.SIZE, (int) table[at + 1]));
+  private Optional<Long> firstAt(int at) {
+    return table[at] == 0 ? Optional.empty() : Optional.of(table[at + 1]);
   }
 
   private long hash(String key) {

@@ -1,7 +1,6 @@
 package io.delayline.ops.action.send;
 
 import io.delayline.feature.requests.index.IndexEntry;
-import io.delayline.ops.action.send.FirstLines.First;
 import io.delayline.ops.action.send.IdLookup.Facts;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,13 +14,19 @@ import java.util.function.Predicate;
  * first line's message, and lacks those of the lines that are still to be sent.
  */
 final class FurtherLines {
+  /** The three lowest bits of a number. The others are a due time in milliseconds. */
   private static final int SENT = 1;
-  private static final int SERIES = 0;
+
+  private static final int CANCEL = 2;
+  private static final long SERIES = 4;
+
+  /** The first line of an id. */
+  record First(long signature, boolean wasSent) {}
 
   private final IdLookup lookup;
   private final InstantSource wall;
 
-  /** The content of a line is its {@link #signature}, plus {@link #SENT}. */
+  /** The number of a line is its {@link #signature}, plus {@link #SENT}. */
   private final FirstLines firstLines = new FirstLines(Runtime.getRuntime().maxMemory() / 4);
 
   private final FirstLines beforeFromLine = new FirstLines(Runtime.getRuntime().maxMemory() / 8);
@@ -38,8 +43,8 @@ final class FurtherLines {
     }
     record
         .indexKey()
-        .ifPresent(key ->
-            signature(record).ifPresent(each -> beforeFromLine.add(key.toString(), 0, each)));
+        .ifPresent(
+            key -> signature(record).ifPresent(each -> beforeFromLine.add(key.toString(), each)));
     return true;
   }
 
@@ -49,7 +54,7 @@ final class FurtherLines {
    * @param isSent whether the line is sent if it is the first
    */
   Optional<First> add(OutgoingRecord record, long line, boolean isSent) {
-    Optional<Integer> signature = signature(record);
+    Optional<Long> signature = signature(record);
     if (signature.isEmpty()) {
       return Optional.empty();
     } else if (!firstLines.hasRoom()) {
@@ -58,19 +63,16 @@ final class FurtherLines {
     String key = record.indexKey().orElseThrow().toString();
     return beforeFromLine
         .find(key)
-        .or(() -> firstLines.add(key, line, signature.get() | (isSent ? SENT : 0)));
+        .or(() -> firstLines.add(key, signature.get() | (isSent ? SENT : 0)))
+        .map(number -> new First(number & ~SENT, (number & SENT) != 0));
   }
 
   /** Returns whether this command has sent the first line, and no cancel by id has followed. */
   static boolean follows(First first, Facts facts) {
-    return wasSent(first)
+    return first.wasSent()
         && facts.entries().stream()
             .noneMatch(
                 each -> each.kind() == IndexEntry.EntryKind.REQUEST && each.scheduled().isEmpty());
-  }
-
-  static boolean wasSent(First first) {
-    return (first.content() & SENT) != 0;
   }
 
   /** Returns whether an earlier import has sent the first line, which still holds, but not this. */
@@ -83,7 +85,7 @@ final class FurtherLines {
         (facts.isPartial() ? lookup.readAll(record.indexKey().orElseThrow()) : facts).entries();
     return entries.stream().noneMatch(isThis)
         && entries.stream()
-            .filter(entry -> has(entry, first.content()))
+            .filter(entry -> has(entry, first.signature()))
             .anyMatch(entry -> !lookup.hasRequestAfter(entries, entry.position()));
   }
 
@@ -94,7 +96,7 @@ final class FurtherLines {
         || (entry.isSeries() && !entry.due().isAfter(due) && due.isBefore(wall.instant()));
   }
 
-  private static boolean has(IndexEntry entry, int signature) {
+  private static boolean has(IndexEntry entry, long signature) {
     return entry.isDefinition()
         ? signature == SERIES
         : entry.scheduled().filter(id -> signature(id.due(), false) == signature).isPresent()
@@ -102,13 +104,13 @@ final class FurtherLines {
   }
 
   /** An even number by which the line's entry can be recognized; empty for a relative time. */
-  private static Optional<Integer> signature(OutgoingRecord record) {
+  private static Optional<Long> signature(OutgoingRecord record) {
     return record.isSeries()
         ? Optional.of(SERIES)
         : record.fixedDue().map(due -> signature(due, record.isCancel()));
   }
 
-  private static int signature(Instant due, boolean isCancel) {
-    return Long.hashCode(due.toEpochMilli() * 0x9E3779B97F4A7C15L) << 2 | (isCancel ? 2 : 0);
+  private static long signature(Instant due, boolean isCancel) {
+    return due.toEpochMilli() << 3 | (isCancel ? CANCEL : 0);
   }
 }

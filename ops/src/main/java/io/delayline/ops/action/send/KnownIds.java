@@ -272,12 +272,12 @@ public final class KnownIds implements RecordSource {
 
   private Optional<OutgoingRecord> ifAbsent(OutgoingRecord record, Facts found) {
     boolean isAbsent = found.status() != Status.KNOWN;
-    FirstLines.First first = furtherLines.add(record, line, isAbsent).orElse(null);
+    FurtherLines.First first = furtherLines.add(record, line, isAbsent).orElse(null);
     boolean isSent =
         isAbsent
             || (first != null
                 && !record.isSeries()
-                && (FurtherLines.wasSent(first)
+                && (first.wasSent()
                     ? FurtherLines.follows(first, found)
                     : furtherLines.isMissing(record, first, found)));
     count(!isSent, found);
@@ -314,8 +314,8 @@ public final class KnownIds implements RecordSource {
     boolean fits =
         waiting == Waiting.MESSAGE
             || (waiting == Waiting.SERIES && (record.isSeries() || record.isCancel()));
-    Optional<FirstLines.First> first = furtherLines.add(record, line, fits && !isChanged);
-    if (!isChanged && first.map(FurtherLines::wasSent).orElse(fits)) {
+    Optional<FurtherLines.First> first = furtherLines.add(record, line, fits && !isChanged);
+    if (!isChanged && first.map(FurtherLines.First::wasSent).orElse(fits)) {
       pass.concurrent().ifPresent(each -> each.claim(key, found.replaced().due()));
       return Optional.of(first.isPresent() ? record : record.asReplacement());
     }

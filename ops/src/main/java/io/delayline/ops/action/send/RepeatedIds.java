@@ -16,6 +16,8 @@ final class RepeatedIds implements RecordSource {
 
   private static final int HAS_FIXED_TIME = 2;
 
+  private record First(long line, int content) {}
+
   private final RecordSource source;
   private final Optional<SendCondition> condition;
   private final FirstLines firstLines;
@@ -69,7 +71,7 @@ final class RepeatedIds implements RecordSource {
         record.contentHash() << 2
             | (record.isSeries() ? IS_SERIES : 0)
             | (fixedDue.isPresent() ? HAS_FIXED_TIME : 0);
-    Optional<FirstLines.First> sameId = firstLines.add(key.get().toString(), line(), content);
+    Optional<First> sameId = add(key.get().toString(), content);
     if (sameId.isPresent() && condition.isPresent() && !mayFollow(sameId.get(), content)) {
       throw new BadInputException(
           "The id %s is on line %d too, so %s could not tell the two apart. Give each line its own id, or send the input without that option."
@@ -80,10 +82,10 @@ final class RepeatedIds implements RecordSource {
           "This series would replace line %d, which has the id %s too. Give each series its own id."
               .formatted(sameId.get().line(), id));
     }
-    Optional<FirstLines.First> sameTime =
+    Optional<First> sameTime =
         fixedDue
             .filter(_ -> record.isPlainMessage())
-            .flatMap(due -> firstLines.add(key.get() + " " + due, line(), content));
+            .flatMap(due -> add(key.get() + " " + due, content));
     if (sameTime.filter(first -> first.content() != content).isPresent()) {
       throw new BadInputException(
           "Line %d has another message with the id %s and this due time, so a consumer that drops duplicates would handle only one. Give each message its own id."
@@ -91,8 +93,14 @@ final class RepeatedIds implements RecordSource {
     }
   }
 
+  private Optional<First> add(String key, int content) {
+    return firstLines
+        .add(key, line() << Integer.SIZE | Integer.toUnsignedLong(content))
+        .map(both -> new First(both >>> Integer.SIZE, both.intValue()));
+  }
+
   /** An export has such lines, which {@link FurtherLines} tells apart by their times. */
-  private boolean mayFollow(FirstLines.First first, int content) {
+  private boolean mayFollow(First first, int content) {
     int kinds = condition.get() == SendCondition.IF_ABSENT ? IS_SERIES | HAS_FIXED_TIME : IS_SERIES;
     return (first.content() & kinds) != 0
         && (content & (IS_SERIES | HAS_FIXED_TIME)) == HAS_FIXED_TIME;

@@ -297,6 +297,18 @@ class SendOperationTest {
     assertThat(written()).containsExactly("daily", "daily cancel", "a", "a");
   }
 
+  /** A short hash of the due time can mistake these two for each other. */
+  @Test
+  void theLinesOfAnIdAreToldApartByTheirExactDueTimes() {
+    String first = line("a", "\"until\":\"" + NOW.plusSeconds(92_161) + "\"");
+    String second = line("a", "\"until\":\"" + NOW.plusSeconds(123_269) + "\"");
+    condition = Optional.of(SendCondition.IF_ABSENT);
+    imported(first);
+
+    assertThat(send(first, second).succeeded()).isTrue();
+    assertThat(written()).containsExactly("a", "a");
+  }
+
   @Test
   void noLineIsSentForAnIdThatTheApplicationHasUsedOrCancelled() {
     imported(line("used", until(7)), line("cancelled"));
