@@ -95,7 +95,7 @@ class CancelWaitIT {
     }
   }
 
-  /** The setup that docs/developer/cancellation.md recommends for a Flink job. */
+  /** The setup that docs/operator/configuration.md recommends for a Flink job. */
   @Test
   void aTransactionInADelayTopicWithAListRaisesNoAlarm(OpsTestDeployment deployment)
       throws Exception {
