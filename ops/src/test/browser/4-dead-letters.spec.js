@@ -140,6 +140,8 @@ test('a partial list gives lower bounds, and a running resend hides it', async (
 test('a resent replacement leaves a newer message with the same id pending', async ({ page, environment }) => {
   await environment.send('orders', '--for=600d', '--id=reused', '--header=delay-replaces=any');
   await waitForApi(page, '/api/dead-letters', '"id":"reused"');
+  // The two records have different keys, so their order is only known if they are over 2 s apart.
+  await page.waitForTimeout(2_100);
   const newer = await park(page, 'reused');
   await page.goto('/dead-letters');
   await page.getByRole('row').filter({ hasText: 'reused' }).getByRole('button', { name: 'Resend…' }).click();
