@@ -19,6 +19,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import io.delayline.model.RecordOrigin;
 import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
 
@@ -48,7 +50,7 @@ final class UsedSite implements AutoCloseable {
   UsedSite(World world, int size) {
     this.size = size;
     site = Site.in(world, "size-" + size);
-    target = site.target("orders", TARGET_PARTITIONS);
+    target = site.target("orders", TARGET_PARTITIONS, Map.of("message.timestamp.type", "CreateTime"));
     producer = site.kafka().producer(Map.of("linger.ms", "20"));
   }
 
@@ -70,6 +72,10 @@ final class UsedSite implements AutoCloseable {
     for (int i = 0; i < size; i++) {
       Instant written = first.plus(HISTORY.minusMinutes(2).multipliedBy(i).dividedBy(size));
       send(written, "old-" + i, "delay-for", "1m");
+    }
+    List<RecordMetadata> origins = flush();
+    for (int i = 0; i < size; i++) {
+      deliver("old-" + i, origins.get(i), Duration.ofMinutes(1));
     }
     flush();
     try (Admin admin = site.kafka().admin()) {
@@ -164,9 +170,23 @@ final class UsedSite implements AutoCloseable {
     unsent.add(record);
   }
 
-  private void flush() {
-    RecordWriter.write(producer, unsent);
+  private void deliver(String id, RecordMetadata origin, Duration delay) {
+    long due = origin.timestamp() + delay.toMillis();
+    var position = new RecordOrigin(origin.topic(), origin.partition(), origin.offset());
+    var record = new ProducerRecord<>(target, null, due, bytes(id), value());
+    record
+        .headers()
+        .add("delayed-id", bytes(id + "@" + due))
+        .add("delayed-until", bytes(String.valueOf(due)))
+        .add("delayed-created", bytes(String.valueOf(origin.timestamp())))
+        .add("delayed-origin", bytes(position.toString()));
+    unsent.add(record);
+  }
+
+  private List<RecordMetadata> flush() {
+    List<RecordMetadata> written = RecordWriter.write(producer, unsent);
     unsent.clear();
+    return written;
   }
 
   private byte[] value() {
