@@ -108,9 +108,9 @@ final class TemplateRun {
         "_JAVA_OPTIONS",
         String.join(
             " ",
-            ImageJvmOptions.forTask(model.taskMib()),
+            ImageJvmOptions.ofThisBuild().forTask(model.taskMib()),
             ImageJvmOptions.OPTIMIZING_COMPILER,
-            ImageJvmOptions.forCompilers()));
+            ImageJvmOptions.ofThisBuild().forCompilers()));
     return settings;
   }
 

@@ -9,8 +9,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The JVM options of the container image, for a relay outside a container. */
-public final class ImageJvmOptions {
+/**
+ * The JVM options of the container image, for a relay outside a container.
+ *
+ * @param directory a build's {@code service/image}
+ */
+public record ImageJvmOptions(Path directory) {
   /**
    * Gives a local relay the optimizing compiler, which the image has. The local AOT cache must be
    * off for that: it is trained with the quick compiler, and its profiles keep the hottest methods
@@ -20,12 +24,19 @@ public final class ImageJvmOptions {
 
   private static final String HEAP_PERCENTAGE = "-XX:MaxRAMPercentage=";
 
-  private ImageJvmOptions() {}
+  /** Returns the options of the checkout in which this {@code delayline.jar} was built. */
+  public static ImageJvmOptions of(Path jar) {
+    return new ImageJvmOptions(jar.resolveSibling("../image").toAbsolutePath().normalize());
+  }
+
+  public static ImageJvmOptions ofThisBuild() {
+    return of(RelayJar.find());
+  }
 
   /** Returns the options, separated by spaces, for a task with this much memory. */
-  public static String forTask(int memoryMib) {
+  public String forTask(int memoryMib) {
     List<String> options =
-        read(directory().resolve("java.options"))
+        read(directory.resolve("java.options"))
             .map(option -> withHeapSize(option, memoryMib))
             .toList();
     // The image's entry point makes this choice.
@@ -35,10 +46,9 @@ public final class ImageJvmOptions {
   }
 
   /** Returns the options of the JIT compilers for {@code _JAVA_OPTIONS}. */
-  public static String forCompilers() {
-    Path image = directory();
-    return read(image.resolve("compiler.options"))
-        .map(option -> "'" + option.replace("/opt/delayline", image.toString()) + "'")
+  public String forCompilers() {
+    return read(directory.resolve("compiler.options"))
+        .map(option -> "'" + option.replace("/opt/delayline", directory.toString()) + "'")
         .collect(Collectors.joining(" "));
   }
 
@@ -50,10 +60,6 @@ public final class ImageJvmOptions {
     } catch (IOException _) {
       return ""; // The kernel has no huge pages.
     }
-  }
-
-  private static Path directory() {
-    return RelayJar.find().resolveSibling("../image").toAbsolutePath().normalize();
   }
 
   private static Stream<String> read(Path file) {

@@ -31,10 +31,33 @@ public final class ReleasedJar {
    */
   public static Path find() {
     String supplied = System.getenv().getOrDefault(OVERRIDE, "");
-    Path repository = Directories.local().resolve("../..").normalize(); // from localstack/target
     return supplied.isEmpty()
-        ? cachedOrBuilt(repository, cache(System.getenv()), COMMIT)
+        ? cachedOrBuilt(repository(), cache(System.getenv()), COMMIT)
         : requireRelease(Path.of(supplied));
+  }
+
+  /** Returns a copy of the release's {@code service/image}, which has its JVM options. */
+  public static Path imageFiles() {
+    Path image = cache(System.getenv()).resolve(COMMIT).resolve("image");
+    Path archive = image.resolveSibling("image.tar");
+    Path log = image.resolveSibling("image.log");
+    try {
+      Files.createDirectories(image);
+      if (!succeeds(repository(), log, "git", "archive", "--output=" + archive, COMMIT, "service/image")
+          || !succeeds(image, log, "tar", "-xf", archive.toString(), "--strip-components=2")) {
+        throw new IOException(Files.readString(log).strip());
+      }
+      return image;
+    } catch (IOException e) {
+      throw new IllegalStateException("Cannot copy the release's JVM options: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("Interrupted while copying the release's JVM options", e);
+    }
+  }
+
+  private static Path repository() {
+    return Directories.local().resolve("../..").normalize(); // from localstack/target
   }
 
   /** Chooses the directory as the launchers do. */

@@ -121,9 +121,9 @@ final class CancelBenchmark {
     String jvm =
         ImageJvmOptions.OPTIMIZING_COMPILER
             + " -XX:ActiveProcessorCount=1 "
-            + ImageJvmOptions.forTask(memoryMib)
+            + ImageJvmOptions.ofThisBuild().forTask(memoryMib)
             + " "
-            + ImageJvmOptions.forCompilers();
+            + ImageJvmOptions.ofThisBuild().forCompilers();
     return options.profile == null
         ? jvm
         : "%s -XX:+DebugNonSafepoints '-XX:StartFlightRecording=settings=profile,filename=%s'"

@@ -67,7 +67,7 @@ public final class NewReplicaCommand implements Callable<Integer> {
   @Option(
       names = "--with-jar",
       paramLabel = "FILE",
-      description = "Alternates this build with a variant of its jar, in a directory of its own.")
+      description = "Alternates this build with another checkout's service/target/delayline.jar.")
   private List<Path> variants = new ArrayList<>();
 
   @Option(
@@ -96,12 +96,12 @@ public final class NewReplicaCommand implements Callable<Integer> {
       }
     }
     SequencedMap<String, NewReplicaRun.Build> builds = new LinkedHashMap<>();
-    builds.put("this build", withImageOptions(RelayJar.find()));
+    builds.put("this build", prepare(RelayJar.find(), ImageJvmOptions.ofThisBuild()));
     if (release != null) {
-      builds.put(release, withImageOptions(ReleasedJar.find()));
+      builds.put(release, prepare(ReleasedJar.find(), new ImageJvmOptions(ReleasedJar.imageFiles())));
     }
     for (Path jar : variants) {
-      builds.put(jar.toString(), withImageOptions(jar.toAbsolutePath()));
+      builds.put(jar.toString(), prepare(jar.toAbsolutePath(), ImageJvmOptions.of(jar)));
     }
     try (LocalTestbed testbed = LocalTestbed.forLoadTests(Duration.ZERO)) {
       System.out.printf("%,d messages a second. Logs: %s%n", perSecond, testbed.directory());
@@ -138,10 +138,11 @@ public final class NewReplicaCommand implements Callable<Integer> {
   }
 
   /** Trains a cache as the image's build does, unless the jar has a current one. */
-  private NewReplicaRun.Build withImageOptions(Path jar) {
-    String options = "-XX:TieredStopAtLevel=4 " + ImageJvmOptions.forTask(TASK_MEMORY_MIB);
+  private NewReplicaRun.Build prepare(Path jar, ImageJvmOptions image) {
+    String options = "-XX:TieredStopAtLevel=4 " + image.forTask(TASK_MEMORY_MIB);
     Path cache = jar.resolveSibling("image.aot").toAbsolutePath();
-    if (cache.toFile().lastModified() <= jar.toFile().lastModified()) {
+    long optionsChanged = image.directory().resolve("java.options").toFile().lastModified();
+    if (cache.toFile().lastModified() <= Math.max(jar.toFile().lastModified(), optionsChanged)) {
       System.out.println("Training an AOT cache for " + jar);
       List<String> command = new ArrayList<>(List.of(options.split(" ", -1)));
       command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -151,7 +152,7 @@ public final class NewReplicaCommand implements Callable<Integer> {
     return new NewReplicaRun.Build(
         jar,
         "%s -XX:ActiveProcessorCount=1 -XX:AOTMode=on '-XX:AOTCache=%s' %s %s"
-            .formatted(options, cache, ImageJvmOptions.forCompilers(), moreOptions));
+            .formatted(options, cache, image.forCompilers(), moreOptions));
   }
 
   private static void printMedians(String build, List<NewReplicaRun.Result> runs) {
