@@ -41,7 +41,7 @@ final class DynamoTableFixture implements BeforeAllCallback, BeforeEachCallback,
     log = Files.createTempFile("dynamodb", ".log");
     server = Emulators.dynamo(log);
     // On a busy machine an emulator needs longer for a full batch than the relay would wait.
-    AwsClientLimits limits = new AwsClientLimits(4, Timing.TIMEOUT, Timing.TIMEOUT);
+    AwsClientLimits limits = new AwsClientLimits(4, Timing.TIMEOUT);
     clients = SdkSettings.ofDynamo(server, () -> DynamoClients.create(skewMonitor, limits));
     admin = Tables.client(server);
   }

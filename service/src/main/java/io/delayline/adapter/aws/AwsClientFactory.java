@@ -112,7 +112,9 @@ public final class AwsClientFactory implements AutoCloseable {
                 .maxConnections(limits.connections())
                 .connectionTimeout(CONNECT_TIMEOUT)
                 .connectionAcquisitionTimeout(CONNECT_TIMEOUT)
-                .socketTimeout(limits.maxTimeout())
+                // The attempt timeout ends a stalled call. A timer for each read would double the
+                // context switches.
+                .socketTimeout(Duration.ZERO)
                 .connectionMaxIdleTime(MAX_IDLE)
                 .connectionTimeToLive(CONNECTION_TTL))
         .overrideConfiguration(override ->

@@ -7,10 +7,9 @@ import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
  * The pool size and timeouts of an AWS client.
  *
  * @param connections the maximum number of concurrent calls
- * @param attemptTimeout the default call timeout
- * @param maxTimeout the upper bound for calls that set their own timeout
+ * @param attemptTimeout for calls that set no timeout of their own
  */
-public record AwsClientLimits(int connections, Duration attemptTimeout, Duration maxTimeout) {
+public record AwsClientLimits(int connections, Duration attemptTimeout) {
   public static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
 
   /**
@@ -23,7 +22,7 @@ public record AwsClientLimits(int connections, Duration attemptTimeout, Duration
   public static final Duration MARGIN = Duration.ofMillis(500);
 
   public static AwsClientLimits withDefaultTimeouts(int connections) {
-    return new AwsClientLimits(connections, CALL_TIMEOUT, SEND_TIMEOUT);
+    return new AwsClientLimits(connections, CALL_TIMEOUT);
   }
 
   public static void applySendTimeout(AwsRequestOverrideConfiguration.Builder call) {

@@ -88,7 +88,7 @@ public final class AwsSetup {
 
   private void forEachResource(Config config, Consumer<ResourceCreator> action) {
     var clock = config.newSkewMonitor();
-    var limits = new AwsClientLimits(1, CALL_TIMEOUT, CALL_TIMEOUT);
+    var limits = new AwsClientLimits(1, CALL_TIMEOUT);
     try (AwsClientFactory clients = AwsClientFactory.fromEnvironment();
         SqsClient sqs = clients.client(SqsClient.builder(), clock, limits);
         DynamoDbClient dynamo = clients.client(DynamoDbClient.builder(), clock, limits);

@@ -45,7 +45,7 @@ record CloudWatchMetricWriter(
         factory.client(
             CloudWatchClient.builder(),
             skewMonitor,
-            new AwsClientLimits(1, CALL_TIMEOUT, CALL_TIMEOUT));
+            new AwsClientLimits(1, CALL_TIMEOUT));
     CloudWatchMetricWriter open = of(namespace, client, registry, factory.region());
     return new CloudWatchMetricWriter(
         namespace,

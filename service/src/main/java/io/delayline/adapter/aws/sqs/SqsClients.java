@@ -38,7 +38,7 @@ public final class SqsClients implements AutoCloseable {
   public static SqsClients create(ClockSkewMonitor skewMonitor, int maxPolls, int maxCalls) {
     AwsClientFactory clientFactory = AwsClientFactory.fromEnvironment();
     Duration poll = MAX_WAIT.plus(AwsClientLimits.CALL_TIMEOUT);
-    AwsClientLimits polling = new AwsClientLimits(maxPolls + TICK_POLLS, poll, poll);
+    AwsClientLimits polling = new AwsClientLimits(maxPolls + TICK_POLLS, poll);
     return new SqsClients(
         clientFactory,
         clientFactory.client(SqsClient.builder(), skewMonitor, polling),
