@@ -3,6 +3,7 @@ package io.delayline.loadtest.commands;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.World;
 import io.delayline.local.drill.Site;
+import io.delayline.model.RecordOrigin;
 import io.delayline.ops.source.RecordWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -20,7 +21,6 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import io.delayline.model.RecordOrigin;
 import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
 
@@ -50,7 +50,8 @@ final class UsedSite implements AutoCloseable {
   UsedSite(World world, int size) {
     this.size = size;
     site = Site.in(world, "size-" + size);
-    target = site.target("orders", TARGET_PARTITIONS, Map.of("message.timestamp.type", "CreateTime"));
+    target =
+        site.target("orders", TARGET_PARTITIONS, Map.of("message.timestamp.type", "CreateTime"));
     producer = site.kafka().producer(Map.of("linger.ms", "20"));
   }
 

@@ -174,7 +174,10 @@ public final class CompareCommand implements Callable<Integer> {
    */
   private Map<String, String> relayJvmOptions() {
     boolean isTask = taskMemoryMib > 0;
-    String heap = isTask ? ImageJvmOptions.ofThisBuild().forTask(taskMemoryMib) : RelayProcessBuilder.LARGE_HEAP;
+    String heap =
+        isTask
+            ? ImageJvmOptions.ofThisBuild().forTask(taskMemoryMib)
+            : RelayProcessBuilder.LARGE_HEAP;
     String compiler = isTask || optimizingCompiler ? " -XX:TieredStopAtLevel=4" : "";
     if (isTask) {
       compiler += " " + ImageJvmOptions.ofThisBuild().forCompilers();

@@ -43,13 +43,15 @@ public final class ReleasedJar {
     Path log = image.resolveSibling("image.log");
     try {
       Files.createDirectories(image);
-      if (!succeeds(repository(), log, "git", "archive", "--output=" + archive, COMMIT, "service/image")
+      if (!succeeds(
+              repository(), log, "git", "archive", "--output=" + archive, COMMIT, "service/image")
           || !succeeds(image, log, "tar", "-xf", archive.toString(), "--strip-components=2")) {
         throw new IOException(Files.readString(log).strip());
       }
       return image;
     } catch (IOException e) {
-      throw new IllegalStateException("Cannot copy the release's JVM options: " + e.getMessage(), e);
+      throw new IllegalStateException(
+          "Cannot copy the release's JVM options: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("Interrupted while copying the release's JVM options", e);

@@ -98,7 +98,8 @@ public final class NewReplicaCommand implements Callable<Integer> {
     SequencedMap<String, NewReplicaRun.Build> builds = new LinkedHashMap<>();
     builds.put("this build", prepare(RelayJar.find(), ImageJvmOptions.ofThisBuild()));
     if (release != null) {
-      builds.put(release, prepare(ReleasedJar.find(), new ImageJvmOptions(ReleasedJar.imageFiles())));
+      builds.put(
+          release, prepare(ReleasedJar.find(), new ImageJvmOptions(ReleasedJar.imageFiles())));
     }
     for (Path jar : variants) {
       builds.put(jar.toString(), prepare(jar.toAbsolutePath(), ImageJvmOptions.of(jar)));

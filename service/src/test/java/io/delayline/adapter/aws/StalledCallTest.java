@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.runtime.ClockSkewMonitor;
 import java.io.IOException;
-import java.time.Clock;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 class StalledCallTest {
   private static final AwsClientLimits LIMITS = new AwsClientLimits(1, Duration.ofSeconds(2));
 
-  private final ClockSkewMonitor clock = new ClockSkewMonitor(Clock.systemUTC(), System::nanoTime, Duration.ofSeconds(2));
+  private final ClockSkewMonitor clock =
+      new ClockSkewMonitor(Clock.systemUTC(), System::nanoTime, Duration.ofSeconds(2));
   private final Properties original = (Properties) System.getProperties().clone();
 
   enum Stall {
@@ -60,30 +61,38 @@ class StalledCallTest {
   @ParameterizedTest
   @EnumSource
   void endsACallToTheTable(Stall stall) throws IOException {
-    assertEnds(stall, endpoint -> {
-      try (var factory = AwsClientFactory.fromEnvironment();
-          var table = factory.client(DynamoDbClient.builder().endpointOverride(endpoint), clock, LIMITS)) {
-        table.describeTable(request -> request.tableName("messages"));
-      }
-    });
+    assertEnds(
+        stall,
+        endpoint -> {
+          try (var factory = AwsClientFactory.fromEnvironment();
+              var table =
+                  factory.client(
+                      DynamoDbClient.builder().endpointOverride(endpoint), clock, LIMITS)) {
+            table.describeTable(request -> request.tableName("messages"));
+          }
+        });
   }
 
   @ParameterizedTest
   @EnumSource
   void endsTheDownloadOfAnObject(Stall stall) throws IOException {
-    assertEnds(stall, endpoint -> {
-      try (var factory = AwsClientFactory.fromEnvironment();
-          var s3 = factory.client(S3Client.builder().endpointOverride(endpoint), clock, LIMITS)) {
-        s3.getObjectAsBytes(request -> request.bucket("slices").key("one"));
-      }
-    });
+    assertEnds(
+        stall,
+        endpoint -> {
+          try (var factory = AwsClientFactory.fromEnvironment();
+              var s3 =
+                  factory.client(S3Client.builder().endpointOverride(endpoint), clock, LIMITS)) {
+            s3.getObjectAsBytes(request -> request.bucket("slices").key("one"));
+          }
+        });
   }
 
   private static void assertEnds(Stall stall, Consumer<URI> call) throws IOException {
     try (var server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       server.setSoTimeout(60_000);
       var endpoint = URI.create(stall.scheme + "://127.0.0.1:" + server.getLocalPort());
-      var result = CompletableFuture.runAsync(() -> call.accept(endpoint), Thread::startVirtualThread);
+      var result =
+          CompletableFuture.runAsync(() -> call.accept(endpoint), Thread::startVirtualThread);
       try (Socket connection = server.accept()) {
         connection.getOutputStream().write(stall.response.getBytes(UTF_8));
 

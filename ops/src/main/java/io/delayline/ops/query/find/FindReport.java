@@ -157,14 +157,13 @@ final class FindReport {
           letter ->
               isOwn(letter)
                   && !origins.contains(letter.origin())
-                  && !isShown(letter)
                   && !letter.record().isCancel()
                   && (isAlone || !letter.record().isRequest());
       if (isAlone) {
         id.deadLetters().seek(List.of(DeadLetterSearch.NEWEST), isListed);
       }
       DeadLetterListing listing = nearbyDeadLetters();
-      listing.all().reversed().stream()
+      unshown(listing).stream()
           .filter(isListed)
           .limit(IdFacts.MAX_MESSAGES)
           .forEach(letter ->
@@ -222,6 +221,21 @@ final class FindReport {
   private boolean isOwn(DeadLetterMetadata letter) {
     return letter.target().equals(id.key.topic())
         && letter.id().equals(TerminalText.line(id.key.delayId()));
+  }
+
+  /**
+   * Returns the id's dead letters whose records no entry shows, newest first. The relay can write a
+   * dead letter twice, so this keeps only the newest copy.
+   */
+  private List<DeadLetterMetadata> unshown(DeadLetterListing listing) {
+    Set<String> known =
+        listing.all().stream()
+            .filter(this::isShown)
+            .map(letter -> letter.record().hash())
+            .collect(Collectors.toCollection(HashSet::new));
+    return listing.all().reversed().stream()
+        .filter(letter -> isOwn(letter) && known.add(letter.record().hash()))
+        .toList();
   }
 
   private boolean isShown(DeadLetterMetadata letter) {
@@ -348,13 +362,13 @@ final class FindReport {
 
   /** Names the resent dead letters, the rejected requests, and the end of the retries. */
   private void noteDeadLetters(DeadLetterListing listing) {
-    Set<DeadLetterMetadata> notResent = Set.copyOf(listing.notResent());
-    listing.all().reversed().stream()
-        .filter(letter -> isOwn(letter) && !isShown(letter) && !notResent.contains(letter))
+    List<DeadLetterMetadata> letters = unshown(listing);
+    letters.stream()
+        .filter(listing::isResent)
         .limit(MAX_LETTER_NOTES)
         .forEach(letter -> notes.add(MessageStatusText.resentDeadLetter(letter)));
-    listing.notResent().reversed().stream()
-        .filter(letter -> isOwn(letter) && !isShown(letter))
+    letters.stream()
+        .filter(letter -> !listing.isResent(letter))
         .filter(letter ->
             letter.record().isRequest()
                 || letter.code().equals(RejectReason.RETRIES_EXHAUSTED.name()))

@@ -93,6 +93,24 @@ class MessageFinderTest {
   }
 
   @Test
+  void showsADeadLetterThatWasWrittenTwiceOnce() {
+    String origin = site.accept("a", WRITTEN, DUE).source().origin().toString();
+    for (int copy = 0; copy < 2; copy++) {
+      site.reject("a", DUE.plusSeconds(copy), "RETRIES_EXHAUSTED", origin);
+    }
+    assertThat(find())
+        .containsExactly(
+            "REJECTED at 2026-06-01T12:00:01Z: RETRIES_EXHAUSTED, delay.dlt-0-1", "Why.");
+  }
+
+  @Test
+  void showsARecordThatIntakeHasRejectedTwiceOnce() {
+    site.reject("a", WRITTEN, "BAD_HEADER", "delay-0-9");
+    site.reject("a", WRITTEN.plusSeconds(1), "BAD_HEADER", "delay-0-9");
+    assertThat(find()).filteredOn(line -> line.contains("BAD_HEADER")).hasSize(1);
+  }
+
+  @Test
   void saysWhatHasBecomeOfADeadLetter() {
     DelayedMessage message = site.accept("a", WRITTEN, DUE);
     SourceRecord letter = site.reject("a", DUE, "EXPIRED", message.source().origin().toString());

@@ -43,9 +43,7 @@ record CloudWatchMetricWriter(
     AwsClientFactory factory = AwsClientFactory.fromEnvironment();
     CloudWatchClient client =
         factory.client(
-            CloudWatchClient.builder(),
-            skewMonitor,
-            new AwsClientLimits(1, CALL_TIMEOUT));
+            CloudWatchClient.builder(), skewMonitor, new AwsClientLimits(1, CALL_TIMEOUT));
     CloudWatchMetricWriter open = of(namespace, client, registry, factory.region());
     return new CloudWatchMetricWriter(
         namespace,
