@@ -341,7 +341,7 @@ class ResendIT {
         .containsExactly("TARGET_REFUSED");
   }
 
-  /** Runs the command that "Retries" in docs/developer/clients.md gives. */
+  /** Runs the command that "Dead letters" in docs/operator/operations.md gives. */
   @Test
   void anExhaustedRecordStartsAgainWithAllItsRetries() throws Exception {
     String target = site.target("failing", 1);
@@ -350,7 +350,7 @@ class ResendIT {
     awaitDeadLetter(retry(awaitDelivery(target, 1)));
     Matcher command =
         Pattern.compile("delayline (dead-letters resend --code RETRIES_EXHAUSTED[^`\\n]*)")
-            .matcher(Files.readString(BashRunner.root().resolve("docs/developer/clients.md")));
+            .matcher(Files.readString(BashRunner.root().resolve("docs/operator/operations.md")));
     assertThat(command.find()).as("the page has the command").isTrue();
     assertThat(
             OpsTestDeployment.shell(site.environment())

@@ -41,7 +41,15 @@ class ManualNamesTest {
 
   /** Names that only look like those of a metric or of a Terraform variable. */
   private static final Set<String> OTHER_NAMES =
-      Set.of("delayline.value.serializer", "delayline.jar", "delay_id", "read_committed");
+      Set.of(
+          "delayline.value.serializer",
+          "delayline.jar",
+          "delay_id",
+          "delay_outbox",
+          "delay_outbox_latest",
+          "message_key",
+          "headers_for_retry",
+          "read_committed");
 
   @Test
   void commandsInCodeBlocksAreComplete() throws IOException {

@@ -53,7 +53,7 @@ public final class CancelForecast {
             + " replica must read them, so the remaining messages of that second and target can be"
             + " late. To avoid that, purge those messages and send them again for another"
             + " second. See 'Many cancels' in"
-            + " docs/developer/cancellation.md.",
+            + " docs/operator/purge.md.",
         Instant.ofEpochSecond(minute.start()),
         minute.cancelled(),
         LIMIT);

@@ -127,7 +127,7 @@ class CrowdedCancelSimulationTest {
     check("One second", 45 + MAX_BURST_LATENESS, MAX_BURST_LATENESS);
   }
 
-  /** Follows "Many cancels" in docs/developer/cancellation.md. */
+  /** Follows "Many cancels" in docs/operator/purge.md. */
   @Test
   void purgedAndSentAgainForAnotherSecond() {
     fillSecond(3_000_000, 45);

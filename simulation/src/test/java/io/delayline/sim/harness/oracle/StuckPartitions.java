@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The exception of docs/developer/cancellation.md: only its own messages wait for a partition that
- * is stuck while at least half of the partitions are read. All times are in seconds.
+ * The exception of docs/operator/limits.md: only its own messages wait for a partition that is
+ * stuck while at least half of the partitions are read. All times are in seconds.
  */
 record StuckPartitions(SimEnvironment env) {
 
