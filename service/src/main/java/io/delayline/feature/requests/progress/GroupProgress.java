@@ -30,6 +30,9 @@ final class GroupProgress {
   /** A lane leaves out a target this long before its messages wait, so that no other does. */
   static final Duration ABOUT_TO_WAIT = Duration.ofSeconds(10);
 
+  /** A lane for possible repeats leaves out the targets that lag by more than this. */
+  private static final Duration USUAL_LAG = Duration.ofSeconds(4);
+
   /** The partition that messages wait for. */
   record Laggard(SourcePartition partition, PartitionWatch.Cause cause) {}
 
@@ -86,6 +89,14 @@ final class GroupProgress {
         .max(laneBeyond(readAt))
         .max(laneBeyond(readAt + ABOUT_TO_WAIT.toSeconds()))
         .withoutPassedLanes();
+  }
+
+  /**
+   * Returns the lane of the targets that did not lag at the last reading. A possible repeat needs
+   * it, because it waits for the newest requests, and not only for timely ones.
+   */
+  Watermarks laneWithoutLag() {
+    return laneBeyond(readAt + marginSeconds - USUAL_LAG.toSeconds());
   }
 
   /**

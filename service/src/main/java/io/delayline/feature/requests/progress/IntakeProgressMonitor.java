@@ -161,6 +161,9 @@ public final class IntakeProgressMonitor implements LoopStep {
       table.update(readings.values());
       Watermarks closable =
           group.update(readings, start, host.nanos().getAsLong(), hasJustCommitted.getAsBoolean());
+      if (limit.isAwaited()) {
+        closable = closable.max(group.laneWithoutLag()).withoutPassedLanes();
+      }
       limit.partitions().update(group.byPartition());
       if (!group.stuck().isEmpty()) {
         limit.skipUpTo(closable.highest());

@@ -184,6 +184,33 @@ class RepeatedRecordSimulationTest {
         .isLessThan(Guarantees.REPEAT_WAIT - Guarantees.ON_TIME);
   }
 
+  /** The other target lags too little to delay its own messages. */
+  @Test
+  void anUndoDoesNotWaitForAnotherTarget() {
+    var teams =
+        new Scenario(
+            Seeds.exploredOr(0),
+            ShopLoad.CONFIG
+                .with("TOPIC", "delay,billing")
+                .with("TOPIC_TARGETS", "delay=t0; billing=invoices"));
+    teams.withSteadyServices();
+    IdIndexWorkload own = new ShopLoad(teams).ids;
+    var billing = new TeamLoad(teams, "billing", "invoices");
+    billing.timeouts(DUE, DUE + 40, 1, 60, 20);
+    teams.env().stalls().transaction(billing.allPartitions(), DUE + 8, DUE + 40);
+    for (double at = DUE - 5; at < DUE + 20; at += 0.7) {
+      String id = "undone-" + arriving.size();
+      own.messageUntil(id, on(0, 5), DUE - 10);
+      own.cancel(id, on(0, 6));
+      arriving.add(own.messageUntil(id, on(0, at), DUE - 10));
+    }
+
+    teams.run(DUE + 60);
+
+    assertThat(arriving).allMatch(TrackedRecord::delivered);
+    assertThat(Scenario.maxLateness(arriving)).isLessThan(Guarantees.REPEAT_WAIT);
+  }
+
   /** Its second is closed, but intake must not report the cancel as applied without its marker. */
   @Test
   void aRepeatWaitsWhileTheMarkerOfItsCancelCannotBeWritten() {
