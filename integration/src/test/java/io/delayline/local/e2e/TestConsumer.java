@@ -41,7 +41,11 @@ final class TestConsumer implements AutoCloseable {
 
   /** Waits for exactly this many records and returns them in the order read. */
   List<ObservedRecord> await(int count) {
-    long end = System.nanoTime() + Timing.TIMEOUT.toNanos();
+    return await(count, Timing.TIMEOUT);
+  }
+
+  List<ObservedRecord> await(int count, Duration timeout) {
+    long end = System.nanoTime() + timeout.toNanos();
     while (read.size() < count && System.nanoTime() - end < 0) {
       poll();
     }
