@@ -51,12 +51,16 @@ record InProcessCli(Map<String, String> environment) {
 
   ScriptResult run(String arguments) {
     InProcess.Result result = execute(arguments);
-    return new ScriptResult(result.exitCode(), result.output());
+    return new ScriptResult(result.exitCode(), withoutProgress(result));
   }
 
   /** Asserts the exit code, and returns standard output and standard error without the progress. */
   String run(int exitCode, String arguments) {
-    return PROGRESS.matcher(execute(exitCode, arguments).output()).replaceAll("");
+    return withoutProgress(execute(exitCode, arguments));
+  }
+
+  private static String withoutProgress(InProcess.Result result) {
+    return PROGRESS.matcher(result.output()).replaceAll("");
   }
 
   /** Adds {@code --json}, asserts success, and parses standard output. */
