@@ -141,7 +141,8 @@ public final class MessageStatusText {
         ? List.of(state + ": the message is past its due time and is not delivered")
         : List.of(
             state + ": the message is dropped when it is due",
-            "To restore the purge's messages: delayline purge undo " + purged.purge());
+            "To restore the purge's messages, unless you sent them again: delayline purge undo "
+                + purged.purge());
   }
 
   private static List<String> waiting(MessageStatus status) {
