@@ -38,17 +38,11 @@ public final class ReleasedJar {
 
   /** Returns a copy of the release's {@code service/image}, which has its JVM options. */
   public static Path imageFiles() {
-    Path image = cache(System.getenv()).resolve(COMMIT).resolve("image");
-    Path archive = image.resolveSibling("image.tar");
-    Path log = image.resolveSibling("image.log");
+    Path directory = cache(System.getenv()).resolve(COMMIT);
     try {
-      Files.createDirectories(image);
-      if (!succeeds(
-              repository(), log, "git", "archive", "--output=" + archive, COMMIT, "service/image")
-          || !succeeds(image, log, "tar", "-xf", archive.toString(), "--strip-components=2")) {
-        throw new IOException(Files.readString(log).strip());
-      }
-      return image;
+      Files.createDirectories(directory);
+      unpack(repository(), COMMIT, "service/image", directory, directory.resolve("image.log"));
+      return directory.resolve("service/image");
     } catch (IOException e) {
       throw new IllegalStateException(
           "Cannot copy the release's JVM options: " + e.getMessage(), e);
@@ -117,18 +111,23 @@ public final class ReleasedJar {
     }
   }
 
-  private static void build(Path repository, String commit, Path sources, Path log)
+  private static void unpack(Path repository, String commit, String path, Path into, Path log)
       throws IOException, InterruptedException {
-    Path archive = sources.resolve("sources.tar");
-    if (!succeeds(repository, log, "git", "archive", "--output=" + archive, commit)) {
+    Path archive = into.resolve("sources.tar");
+    if (!succeeds(repository, log, "git", "archive", "--output=" + archive, commit, path)) {
       throw new IOException(
           "commit %s is not available in %s (%s). In a shallow clone, run 'git fetch --unshallow'"
               .formatted(commit, repository, Files.readString(log).strip()));
     }
-    System.err.println("Building the released version once. The output is in " + log);
-    if (!succeeds(sources, log, "tar", "-xf", archive.toString())) {
+    if (!succeeds(into, log, "tar", "-xf", archive.toString())) {
       throw new IOException("the sources cannot be unpacked, see " + log);
     }
+  }
+
+  private static void build(Path repository, String commit, Path sources, Path log)
+      throws IOException, InterruptedException {
+    unpack(repository, commit, ".", sources, log);
+    System.err.println("Building the released version once. The output is in " + log);
     if (!succeeds(
         sources,
         log,
