@@ -11,7 +11,8 @@ import java.util.SequencedMap;
 /**
  * A change in a message's state, published to the events topic.
  *
- * @param properties strings and millisecond values, named as in {@code events.schema.json}
+ * @param properties strings and millisecond values, named as in {@code events.schema.json}. The
+ *     event takes the map over without a copy.
  */
 public record LifecycleEvent(
     EventType kind, String delayId, SequencedMap<String, Object> properties) {
@@ -76,7 +77,7 @@ public record LifecycleEvent(
   }
 
   public LifecycleEvent {
-    properties = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(properties));
+    properties = Collections.unmodifiableSequencedMap(properties);
   }
 
   /**

@@ -11,6 +11,7 @@ import io.delayline.model.ThrottledException;
 import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.Host;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -231,6 +232,9 @@ record DynamoCaller(DynamoDbClient dynamo, String table, DynamoMetrics metrics, 
                         .requestItems(Map.of(table, requests))
                         .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL)));
     response.consumedCapacity().forEach(used -> metrics.wrote(action, used));
+    if (response.hasUnprocessedItems() && response.unprocessedItems().isEmpty()) {
+      return Collections.nCopies(requests.size(), SendOutcome.ACKNOWLEDGED);
+    }
     List<WriteRequest> unprocessed =
         response.unprocessedItems().values().stream().flatMap(List::stream).toList();
     metrics.unprocessed(action, unprocessed.size());

@@ -48,7 +48,9 @@ final class CancelResults {
   }
 
   synchronized void expect(List<Decision> decisions) {
-    expected += (int) decisions.stream().filter(this::isOwn).count();
+    for (Decision decision : decisions) {
+      expected += isOwn(decision) ? 1 : 0;
+    }
   }
 
   /**
