@@ -83,14 +83,14 @@ RUN cd /opt/delayline \
   && find . -mindepth 1 -maxdepth 1 ! -name '*.so' -exec rm -r {} + \
   && find /opt/delayline -exec touch --date=@0 {} +
 
-# One replica delivers a few records in a local environment, and leaves what it has loaded and linked for all later ones. Its heap is
-# that of a task of 1 GB, as one of a large machine may be of another kind, which its cache would not fit.
+# One replica handles sample records in a local environment. Its AOT cache gives all later ones their classes and method profiles.
+# It has the heap of a task of 1 GB, because a far larger heap can have another layout, which the cache would not fit.
 FROM files AS trained
 COPY --from=runtime /opt/java /opt/java
 RUN --mount=type=cache,target=/root/.npm $JAVA_HOME/bin/java \
   -Ddelayline.jar=/opt/delayline/delayline.jar -Ddelayline.local.directory=/tmp/training \
   -cp 'testkit/target/classes:testkit/target/lib/*' io.delayline.local.image.AotCacheTrainer \
-  /opt/java/bin/java -Xmx600m -XX:AOTCacheOutput=/opt/delayline/delayline.aot @/opt/delayline/java.options \
+  /opt/java/bin/java -Xmx600m -XX:AOTCacheOutput=/opt/delayline/delayline.aot @/opt/delayline/compiler.options @/opt/delayline/java.options \
   || { tail -n 50 /tmp/training/*.log; exit 1; }
 
 FROM ${BASE_IMAGE} AS relay

@@ -47,9 +47,20 @@ public record ImageJvmOptions(Path directory) {
 
   /** Returns the options of the JIT compilers for {@code _JAVA_OPTIONS}. */
   public String forCompilers() {
+    return compilerOptions().stream().collect(Collectors.joining("' '", "'", "'"));
+  }
+
+  public List<String> compilerOptions() {
     return read(directory.resolve("compiler.options"))
-        .map(option -> "'" + option.replace("/opt/delayline", directory.toString()) + "'")
-        .collect(Collectors.joining(" "));
+        .map(option -> option.replace("/opt/delayline", directory.toString()))
+        .toList();
+  }
+
+  /** Returns when an option last changed, in epoch milliseconds. */
+  public long lastModified() {
+    return Stream.of("java.options", "compiler.options", "compiler.json")
+        .map(name -> directory.resolve(name).toFile().lastModified())
+        .reduce(0L, Math::max);
   }
 
   private static String hugePages() {

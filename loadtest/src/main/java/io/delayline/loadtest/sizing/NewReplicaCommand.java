@@ -96,13 +96,14 @@ public final class NewReplicaCommand implements Callable<Integer> {
       }
     }
     SequencedMap<String, NewReplicaRun.Build> builds = new LinkedHashMap<>();
-    builds.put("this build", prepare(RelayJar.find(), ImageJvmOptions.ofThisBuild()));
+    builds.put("this build", prepare(RelayJar.find(), ImageJvmOptions.ofThisBuild(), false));
     if (release != null) {
       builds.put(
-          release, prepare(ReleasedJar.find(), new ImageJvmOptions(ReleasedJar.imageFiles())));
+          release,
+          prepare(ReleasedJar.find(), new ImageJvmOptions(ReleasedJar.imageFiles()), true));
     }
     for (Path jar : variants) {
-      builds.put(jar.toString(), prepare(jar.toAbsolutePath(), ImageJvmOptions.of(jar)));
+      builds.put(jar.toString(), prepare(jar.toAbsolutePath(), ImageJvmOptions.of(jar), false));
     }
     try (LocalTestbed testbed = LocalTestbed.forLoadTests(Duration.ZERO)) {
       System.out.printf("%,d messages a second. Logs: %s%n", perSecond, testbed.directory());
@@ -138,17 +139,21 @@ public final class NewReplicaCommand implements Callable<Integer> {
         : 1;
   }
 
-  /** Trains a cache as the image's build does, unless the jar has a current one. */
-  private NewReplicaRun.Build prepare(Path jar, ImageJvmOptions image) {
+  /**
+   * Trains a cache as the build of its image does, unless the jar has a current one. The release's
+   * image is trained without the compilers' options and without the rounds of timeouts.
+   */
+  private NewReplicaRun.Build prepare(Path jar, ImageJvmOptions image, boolean isRelease) {
     String options = "-XX:TieredStopAtLevel=4 " + image.forTask(TASK_MEMORY_MIB);
     Path cache = jar.resolveSibling("image.aot").toAbsolutePath();
-    long optionsChanged = image.directory().resolve("java.options").toFile().lastModified();
+    long optionsChanged = isRelease ? 0 : image.lastModified();
     if (cache.toFile().lastModified() <= Math.max(jar.toFile().lastModified(), optionsChanged)) {
       System.out.println("Training an AOT cache for " + jar);
       List<String> command = new ArrayList<>(List.of(options.split(" ", -1)));
       command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+      command.addAll(isRelease ? List.of() : image.compilerOptions());
       command.addAll(List.of("-XX:AOTCacheOutput=" + cache, "-jar", jar.toString()));
-      AotCacheTrainer.train(command);
+      AotCacheTrainer.train(command, isRelease ? 0 : AotCacheTrainer.ROUNDS);
     }
     return new NewReplicaRun.Build(
         jar,

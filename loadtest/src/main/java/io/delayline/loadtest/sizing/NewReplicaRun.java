@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 final class NewReplicaRun {
   private static final int EVENT_PARTITIONS = 8;
   private static final int WARM_UP_SECONDS = 60;
+  private static final int WARM_FROM_SECOND = 40;
 
   /** The first replica is delivering by then, so the handover has the whole load. */
   private static final Duration REPLACED_AFTER = Duration.ofSeconds(45);
@@ -202,12 +203,14 @@ final class NewReplicaRun {
   private void measureRates(
       CancelTraffic traffic, ReplicaCpu cpu, Instant start, Map<String, Long> figures) {
     int from = 0;
-    for (int to : List.of(10, 20, 30, 40, 60, 90, load.seconds)) {
+    long whenWarm = 0;
+    for (int to : List.of(10, 20, 30, WARM_FROM_SECOND, 60, 90, load.seconds)) {
       long answered = traffic.answered();
       Duration used = cpu.total();
       Duration usedForWork = cpu.withoutCompilers();
       Sleep.forDuration(Duration.between(Instant.now(), start.plusSeconds(to)));
       long messages = (traffic.answered() - answered) * 100 / load.cancelPercent;
+      whenWarm += from >= WARM_FROM_SECOND ? messages : 0;
       String period = "Seconds %d to %d: ".formatted(from, to);
       if (from > 0) { // No cancel is sent in the first period.
         figures.put(period + "messages a second", messages / (to - from));
@@ -218,6 +221,9 @@ final class NewReplicaRun {
           cpu.withoutCompilers().minus(usedForWork).toMillis() / 10 / (to - from));
       from = to;
     }
+    figures.put(
+        "From second %d on: messages a second".formatted(WARM_FROM_SECOND),
+        whenWarm / (load.seconds - WARM_FROM_SECOND));
   }
 
   /** Waits for the results, and for the messages that were due while the load ran. */
