@@ -61,7 +61,7 @@ public final class TaskSizeBenchmark implements Callable<Integer> {
       names = "--id-rates",
       split = ",",
       paramLabel = "N",
-      defaultValue = "100,200,400,800",
+      defaultValue = "250,500,1000,2000",
       description = "The steps with indexed ids (${DEFAULT-VALUE}).")
   private List<Integer> idRates = List.of();
 
@@ -133,9 +133,12 @@ public final class TaskSizeBenchmark implements Callable<Integer> {
 
   private RelayContainer startAfterFirstTick(
       LocalTestbed testbed, TestDeployment deployment, int memory) {
-    makeFirstTick(deployment.site(), deployment.site().start(Map.of()));
-    return RelayContainer.start(
-        image, vcpu, memory, settings(testbed, deployment), testbed.directory());
+    // The table's emulator is slower than a replica with ids.
+    Map<String, String> table = testbed.inMemoryTable();
+    makeFirstTick(deployment.site(), deployment.site().start(table));
+    Map<String, String> settings = settings(testbed, deployment);
+    settings.putAll(table);
+    return RelayContainer.start(image, vcpu, memory, settings, testbed.directory());
   }
 
   private boolean measure(SizingSteps steps) {
