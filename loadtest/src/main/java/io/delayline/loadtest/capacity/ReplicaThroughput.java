@@ -30,7 +30,10 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
   private static final NavigableMap<Double, Integer> FIRST_BURST =
       new TreeMap<>(Map.of(0.25, 600, 0.5, 5_000, 1.0, 10_000));
 
-  /** The CPU seconds that an id adds to a record. The manual's measurements give the method. */
+  /**
+   * The CPU seconds that an id adds to a record. The resulting rate is just under half of the one
+   * that {@code loadtest/task-size} measured with ids.
+   */
   private static final double INDEX_CPU = 545e-6;
 
   /** Estimated from the number of a cancel's calls, at the CPU time of an index call. */
@@ -47,8 +50,8 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
       (1 / PACKED_STEADY_PER_VCPU - 1 / STEADY_PER_VCPU) / 0.9;
 
   /**
-   * The same, cancelled by id. In {@code loadtest/new-replica ids}, a replica sustains 600 to 800,
-   * depending on the CPU. The rest lets its replacement catch up.
+   * The same, cancelled by id. A warm replica is far faster, but in {@code loadtest/new-replica
+   * replacement}, a rate of 500 makes messages nearly 2 s late.
    */
   private static final double PACKED_BY_ID_PER_VCPU = 400;
 
