@@ -409,6 +409,7 @@ final class Incident {
       case OBJECTS_DELETED -> {
         double share = 0.3 + random.nextDouble();
         env.bucket().objects().keySet().removeIf(_ -> random.nextDouble() < share);
+        env.ledger().noteLostContent();
       }
       case OFFSETS_EXPIRED -> {}
     }

@@ -87,6 +87,12 @@ class RecoverySimulationTest {
     run(803_152_248, true);
   }
 
+  /** The queue keeps references to deleted objects, which become dead letters without content. */
+  @Test
+  void restoresLargeRecordsWhoseObjectsWereDeleted() {
+    run(515_554_205, true);
+  }
+
   static LongStream queueSeeds() {
     return Seeds.exploredOrSample(5);
   }

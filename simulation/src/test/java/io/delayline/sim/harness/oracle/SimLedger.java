@@ -139,6 +139,7 @@ public final class SimLedger {
 
   private @Nullable OutputListener listener;
   private int unknownDeadLetters;
+  private boolean hasLostContent;
   private long digest = 17;
 
   /**
@@ -216,8 +217,22 @@ public final class SimLedger {
     addTrace(numbers, by, "rejected: " + letter.rejection().reason());
   }
 
+  /**
+   * Notes that the scenario has destroyed stored content. A dead letter that only reports such a
+   * loss then does not count as its record, which must still arrive unchanged.
+   */
+  public void noteLostContent() {
+    hasLostContent = true;
+  }
+
   /** The records in a dead letter: a single record, or those of a bundle. */
   private List<Integer> numbers(DeadLetter letter) {
+    if (hasLostContent
+        && letter.rejection().reason() == RejectReason.UNREADABLE
+        && letter.headers().isEmpty()
+        && contents.numberByOrigin(letter.origin()).isPresent()) {
+      return List.of();
+    }
     String id = text(letter, HeaderNames.ID);
     if (!id.isEmpty() || contents.numberByOrigin(letter.origin()).isPresent()) {
       int number =
