@@ -2,6 +2,7 @@ package io.delayline.sim.combined;
 
 import io.delayline.sim.harness.engine.Seeds;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,5 +25,11 @@ class CombinedSimulationTest {
     reporter.publishEntry(
         "one target waited while another was delivered",
         Boolean.toString(run.hasIsolatedATarget()));
+  }
+
+  /** The read of a large group of markers is throttled three times in a row. */
+  @Test
+  void lightThrottlingDoesNotDelayATargetWithManyCancels() {
+    new CombinedRun(134_437_780).assertKeepsTheGuarantees();
   }
 }

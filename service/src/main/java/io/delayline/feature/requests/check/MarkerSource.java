@@ -42,8 +42,9 @@ record MarkerSource(
     Supplier<Sleeper> sleepers,
     RandomGenerator random) {
 
+  /** The first pauses are short, so that a few throttled calls make no message late. */
   private static final Backoff BULK_BACKOFF =
-      new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(2));
+      new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2));
 
   /** After this many throttled calls for one page, a bulk read falls back to the normal retries. */
   private static final int MAX_BULK_CALLS = 10;
@@ -87,8 +88,8 @@ record MarkerSource(
   }
 
   /**
-   * Returns a reader for a large group. It pauses far longer after a throttled call than other
-   * readers do, so the reads for other targets get the capacity of the partition key first.
+   * Returns a reader for a large group. Its pauses after throttled calls grow far longer than those
+   * of other readers, so the reads for other targets get the capacity of the partition key first.
    */
   PageReader newBulkReader(List<MarkerRange> ranges) {
     var throttledCalls = new AtomicInteger();
