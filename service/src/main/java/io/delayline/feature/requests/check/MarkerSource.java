@@ -44,7 +44,7 @@ record MarkerSource(
 
   /** The first pauses are short, so that a few throttled calls make no message late. */
   private static final Backoff BULK_BACKOFF =
-      new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2));
+      new Backoff(Duration.ofMillis(150), Duration.ofSeconds(2));
 
   /** After this many throttled calls for one page, a bulk read falls back to the normal retries. */
   private static final int MAX_BULK_CALLS = 10;
