@@ -146,8 +146,8 @@ public final class NewReplicaCommand implements Callable<Integer> {
   private NewReplicaRun.Build prepare(Path jar, ImageJvmOptions image, boolean isRelease) {
     String options = "-XX:TieredStopAtLevel=4 " + image.forTask(TASK_MEMORY_MIB);
     Path cache = jar.resolveSibling("image.aot").toAbsolutePath();
-    long optionsChanged = isRelease ? 0 : image.lastModified();
-    if (cache.toFile().lastModified() <= Math.max(jar.toFile().lastModified(), optionsChanged)) {
+    long inputsChanged = Math.max(jar.toFile().lastModified(), image.lastModified());
+    if (cache.toFile().lastModified() <= inputsChanged) {
       System.out.println("Training an AOT cache for " + jar);
       List<String> command = new ArrayList<>(List.of(options.split(" ", -1)));
       command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
