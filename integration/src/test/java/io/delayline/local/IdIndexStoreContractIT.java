@@ -71,6 +71,20 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
   }
 
   @Test
+  void theMarkerOfARepeatKeepsItsFormatAndCoversOnlyItsMessage() throws IOException {
+    var subject = new CancelKey(KEY.topic(), new MessageId(KEY.delayId(), DUE));
+    var marker =
+        new CancelMarker(subject, CancelMarker.Scope.REPEAT, ENTRIES.getFirst().position());
+    markers().createIfAbsent(marker, MarkerState.CANCELLED, DUE);
+
+    assertStoredAs("repeat-marker-v1.jsonl");
+    var status = new CancelStatusQuery(markers(), Sleeper::real);
+    assertThat(ENTRIES)
+        .filteredOn(entry -> status.isCancelled(subject, entry.position(), false))
+        .containsExactly(ENTRIES.getFirst());
+  }
+
+  @Test
   void writesAndReadsADelayTopicLogInFormatVersion1() throws IOException {
     var log = new DelayTopicLog("delay", "cluster/topic", DUE);
     markers().putTopicLog(log);

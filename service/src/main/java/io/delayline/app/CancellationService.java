@@ -47,7 +47,8 @@ public final class CancellationService {
         new MarkerReaders.Threads(executors.reads(), executors.longReads(), executors.sleepers());
     var readers =
         new MarkerReaders(store, watermark, policy.limits(), threads, wall, random, log::report);
-    this.repeats = new RepeatWait(limit, wall, policy.guaranteedMargin());
+    this.repeats =
+        new RepeatWait(store, limit, wall, policy.guaranteedMargin(), policy.markerRetention());
     this.check =
         readers.newCheck(
             limit.partitions(), repeats, missed, registry.counter(MeterNames.CANCELLED));

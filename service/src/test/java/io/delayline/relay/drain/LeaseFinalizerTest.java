@@ -7,6 +7,7 @@ import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.codec.SampleMessages;
 import io.delayline.feature.requests.check.RepeatWait;
+import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.progress.TransactionWaits;
 import io.delayline.feature.requests.progress.UnreadRequestHold;
 import io.delayline.feature.requests.watermark.WatermarkLimit;
@@ -53,7 +54,10 @@ class LeaseFinalizerTest {
       new PostponedBundles(
           queue,
           new UnreadRequestHold(
-              limit, new TransactionWaits(), new RepeatWait(limit, clock, Duration.ofSeconds(30))),
+              limit,
+              new TransactionWaits(),
+              new RepeatWait(
+                  new InMemoryMarkerStore(), limit, clock, Duration.ofSeconds(30), Duration.ZERO)),
           new BundlePacker(new BundleCodec(), 61_440),
           DrainFixture.LEASE_TIMES,
           share,

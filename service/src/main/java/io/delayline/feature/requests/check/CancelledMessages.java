@@ -92,7 +92,8 @@ public final class CancelledMessages {
     return switch (marker.scope()) {
       case Scope.BeforeCancel _ -> order.covers(marker.position(), message, cancelRecords);
       case Scope.UpToMillisecond _ -> order.isUpToMillisecondOf(marker.position(), message);
-      case Scope.SingleMessage _, Scope.UnknownOrder _ -> marker.position().equals(message);
+      case Scope.SingleMessage _, Scope.UnknownOrder _, Scope.Repeat _ ->
+          marker.position().equals(message);
     };
   }
 

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /**
  * Applies the {@link CancelVerdict} to the cached markers of a message's due second. The cache can
  * lack a marker that was added after the second was closed. Two kinds of messages therefore need a
- * separate read: an occurrence that was cancelled under another definition, and a {@link RepeatWait
+ * separate call: an occurrence that was cancelled under another definition, and a {@link RepeatWait
  * possible repeat}. Thread-safe.
  *
  * @param suppressed counts suppressed messages, including duplicates
@@ -70,11 +70,16 @@ record MarkerCheck(
   /** Decides by the stored single markers, for a message whose cached ones can be incomplete. */
   void checkUncached(
       DelayedMessage message, boolean isOccurrence, Consumer<Verdict> callback, Runnable ifKept) {
-    readAgain(
-        message,
-        isOccurrence,
-        callback,
-        cancels -> awaitRepeatedCancel(message, isOccurrence, cancels, callback, ifKept));
+    RecordPosition position = RecordPosition.of(message.source());
+    reads.readAlone(
+        message.due(),
+        () -> resolver.readCancelled(CancelKey.of(message)),
+        cancels ->
+            conclude(
+                CancelVerdict.of(position, isOccurrence, cancels, null),
+                callback,
+                () -> awaitRepeatedCancel(message, isOccurrence, cancels, callback, ifKept)),
+        failing(callback));
   }
 
   private void awaitRepeatedCancel(
@@ -90,32 +95,12 @@ record MarkerCheck(
       String cause = "the message was cancelled before, and that cancel may be repeated too";
       callback.accept(new Verdict.Wait(cause, repeats.onHeld(position)));
     } else {
-      readAgain(
-          message,
-          false,
-          callback,
-          _ -> {
-            repeats.onReleased(position);
-            ifKept.run();
-          });
+      reads.readAlone(
+          message.due(),
+          () -> repeats.release(cancels.subject(), position),
+          verdict -> conclude(verdict, callback, ifKept),
+          failing(callback));
     }
-  }
-
-  private void readAgain(
-      DelayedMessage message,
-      boolean isOccurrence,
-      Consumer<Verdict> callback,
-      Consumer<CancelledMessages> ifKept) {
-    RecordPosition position = RecordPosition.of(message.source());
-    reads.readAlone(
-        message.due(),
-        () -> resolver.readCancelled(CancelKey.of(message)),
-        cancels ->
-            conclude(
-                CancelVerdict.of(position, isOccurrence, cancels, null),
-                callback,
-                () -> ifKept.accept(cancels)),
-        failing(callback));
   }
 
   @Override

@@ -2,10 +2,13 @@ package io.delayline.feature.requests.check;
 
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.watermark.WatermarkLimit;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,8 +22,11 @@ import java.util.SequencedSet;
  * The rule for a <em>possible repeat</em>: a message that is written too late for a timely cancel,
  * and whose target, id and due time were cancelled by id before. A producer that repeats its
  * records writes such a message, and so does one that undoes a cancel. Only the next record tells
- * them apart, so the message waits until intake has applied the requests of the next 10 s. Those
- * can therefore cancel it although its second is closed. Thread-safe.
+ * them apart, so the message waits until intake has applied the requests of the next 10 s.
+ *
+ * <p>Meanwhile, a request can cancel it although its second is closed. The requests and the
+ * delivering replica each propose a result for one marker, and the first write decides for all of
+ * them. Thread-safe.
  */
 public final class RepeatWait {
   /** How far a repeated request may follow its message. */
@@ -34,18 +40,28 @@ public final class RepeatWait {
 
   private static final int MAX_REMEMBERED = 10_000;
 
+  private final MarkerStore store;
   private final WatermarkLimit limit;
   private final InstantSource wall;
   private final Duration margin;
+  private final Duration retention;
   private final SequencedSet<RecordOrigin> released = new LinkedHashSet<>();
 
   /**
    * @param margin how long before the due time a timely request is written
+   * @param retention how long after the due time a marker is kept
    */
-  public RepeatWait(WatermarkLimit limit, InstantSource wall, Duration margin) {
+  public RepeatWait(
+      MarkerStore store,
+      WatermarkLimit limit,
+      InstantSource wall,
+      Duration margin,
+      Duration retention) {
+    this.store = store;
     this.limit = limit;
     this.wall = wall;
     this.margin = margin;
+    this.retention = retention;
   }
 
   /**
@@ -67,10 +83,33 @@ public final class RepeatWait {
     return isLate(subject, message) && isClose(message, request) && holds(subject, message);
   }
 
-  /** Returns whether a request may have cancelled the message after its second was closed. */
-  public static boolean isClose(RecordPosition message, RecordPosition request) {
+  private static boolean isClose(RecordPosition message, RecordPosition request) {
     Duration distance = Duration.between(message.timestamp(), request.timestamp()).abs();
     return message.sharesPartition(request) && distance.compareTo(REQUEST_WITHIN) <= 0;
+  }
+
+  /**
+   * Applies a request to a possible repeat, and returns whether the message is never delivered. A
+   * request that may have been sent before the message must not drop it.
+   */
+  public boolean cancel(CancelKey subject, RecordPosition message, RecordPosition request) {
+    boolean mayCancel = holds(subject, message) && !WriteOrder.isUnknown(message, request);
+    MarkerState proposal = mayCancel ? MarkerState.CANCELLED : MarkerState.TOO_LATE;
+    return decide(subject, message, proposal) == MarkerState.CANCELLED;
+  }
+
+  /** Ends the wait of a possible repeat, unless a request has cancelled it. Blocks. */
+  CancelVerdict release(CancelKey subject, RecordPosition message) {
+    if (decide(subject, message, MarkerState.TOO_LATE) == MarkerState.CANCELLED) {
+      return CancelVerdict.CANCELLED;
+    }
+    onReleased(message);
+    return CancelVerdict.NOT_CANCELLED;
+  }
+
+  private MarkerState decide(CancelKey subject, RecordPosition message, MarkerState proposal) {
+    var marker = new CancelMarker(subject, CancelMarker.Scope.REPEAT, message);
+    return store.createIfAbsent(marker, proposal, marker.expiry(retention));
   }
 
   /** The last request that counts is as old as a timely one for the due second used here. */
@@ -94,7 +133,7 @@ public final class RepeatWait {
     return Optional.of(Collections.max(List.of(RECHECK, EARLIEST_RELEASE.minus(age))));
   }
 
-  synchronized void onReleased(RecordPosition message) {
+  private synchronized void onReleased(RecordPosition message) {
     if (ageOf(message).compareTo(LATEST_RELEASE) < 0) {
       released.addLast(message.origin());
     }

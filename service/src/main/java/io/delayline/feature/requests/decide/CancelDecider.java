@@ -123,15 +123,15 @@ public final class CancelDecider {
 
   /**
    * Cancels a message for which {@link #cancelMessage} came too late, if it is a possible repeat
-   * that waits for this request. An occurrence of a series never does.
+   * that still waits. An occurrence of a series never does.
    */
   public boolean cancelRepeat(CancelKey subject, RecordPosition message, RecordPosition request) {
-    CancelMarker marker = CancelMarker.forSingleMessage(subject, message);
-    return !isPastDeadline(marker) && writer.tryWriteForRepeat(marker, request);
+    return !isPastDeadline(CancelMarker.forSingleMessage(subject, message))
+        && writer.cancelRepeat(subject, message, request);
   }
 
-  /** Returns false if {@link #cancelRepeat} can only report an earlier result. Makes no call. */
-  public boolean mayCancelRepeat(
+  /** See {@link MarkerWriter#mayWaitAsRepeat}. */
+  public boolean mayWaitAsRepeat(
       CancelKey subject, RecordPosition message, RecordPosition request) {
     return writer.mayWaitAsRepeat(subject, message, request);
   }

@@ -36,10 +36,10 @@ public interface MarkerWriter {
   }
 
   /**
-   * Returns whether a refused marker for a single message takes effect after all, because the
-   * message is a possible repeat that waits for this request. See {@code RepeatWait}.
+   * Returns whether a message whose marker was refused is cancelled after all, because it is a
+   * possible repeat that still waits. See {@code RepeatWait}.
    */
-  default boolean tryWriteForRepeat(CancelMarker marker, RecordPosition request) {
+  default boolean cancelRepeat(CancelKey subject, RecordPosition message, RecordPosition request) {
     return false;
   }
 
@@ -49,7 +49,7 @@ public interface MarkerWriter {
    */
   CancelledMessages cancelsOf(CancelKey subject);
 
-  /** Returns false if {@link #tryWriteForRepeat} would write nothing. Makes no call. */
+  /** Returns false if the message is known not to wait for this request. Makes no call. */
   default boolean mayWaitAsRepeat(
       CancelKey subject, RecordPosition message, RecordPosition request) {
     return false;

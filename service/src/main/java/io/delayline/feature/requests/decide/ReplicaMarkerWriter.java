@@ -98,20 +98,10 @@ record ReplicaMarkerWriter(
         .holds(marker.position().origin(), marker.subject().topic(), marker.shard().second());
   }
 
-  /** Like a held message, a possible repeat waits until this request is applied. */
   @Override
-  public boolean tryWriteForRepeat(CancelMarker marker, RecordPosition request) {
-    CancelKey subject = marker.subject();
-    RecordPosition message = marker.position();
-    if (!RepeatWait.isClose(message, request)
-        || !repeats.isPossibleRepeat(message, cancelsOf(subject))) {
-      return false;
-    }
-    if (!mayWaitAsRepeat(subject, message, request)) { // The request may be read a second time.
-      return new CancelMarkerResolver(store).readCancelled(subject).contains(message);
-    }
-    store.putCancelled(marker, marker.expiry(policy.markerRetention()));
-    return true;
+  public boolean cancelRepeat(CancelKey subject, RecordPosition message, RecordPosition request) {
+    return repeats.isPossibleRepeat(message, cancelsOf(subject))
+        && repeats.cancel(subject, message, request);
   }
 
   @Override

@@ -25,7 +25,7 @@ public record Decision(Optional<IndexEntry> answers, Action action, Optional<Ins
      */
     void start(Consumer<Supplier<Optional<LifecycleEvent>>> callback);
 
-    /** Returns false if the work is known to be too late. */
+    /** Returns false if the work is known to be too late for any message to wait for it. */
     default boolean mayTakeEffect() {
       return true;
     }

@@ -45,14 +45,15 @@ public record MessageCancel(
 
   private boolean cancelRepeat(IndexedMessage message) {
     return !message.series()
-        && decider.cancelRepeat(message.subject(), message.position(), request.position());
+        && decider.cancelRepeat(
+            message.subject(), message.position(), request.tombstone().position());
   }
 
   @Override
   public boolean mayTakeEffect() {
     IndexedMessage message = target.message().orElseThrow();
     return !decider.isClosed(message.subject())
-        || decider.mayCancelRepeat(message.subject(), message.position(), request.position());
+        || decider.mayWaitAsRepeat(message.subject(), message.position(), request.position());
   }
 
   private LifecycleEvent result(IndexedMessage message, boolean cancelled) {

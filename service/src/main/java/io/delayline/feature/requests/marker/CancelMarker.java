@@ -36,6 +36,13 @@ public record CancelMarker(
      */
     record UnknownOrder() implements Scope {}
 
+    /**
+     * Only the message at the marker's position, which is a possible repeat. The marker is written
+     * in its final state, by a request or by the replica that is about to deliver the message.
+     */
+    record Repeat() implements Scope {}
+
+    Scope REPEAT = new Repeat();
     Scope UNKNOWN_ORDER = new UnknownOrder();
     Scope BEFORE_CANCEL = new BeforeCancel();
     Scope UP_TO_MILLISECOND = new UpToMillisecond("");
@@ -69,7 +76,7 @@ public record CancelMarker(
   }
 
   public boolean isForSingleMessage() {
-    return scope instanceof Scope.SingleMessage || scope instanceof Scope.UnknownOrder;
+    return !isByDueTime() && !(scope instanceof Scope.UpToMillisecond);
   }
 
   /** Returns the TTL for a retention that counts from the due second. */

@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param subject the due time, the target and the id, with a suffix for a single message
  * @param upTo the position, with a tag after its topic if the marker covers its whole millisecond,
- *     or if the order is unknown
+ *     if the order is unknown, or if the message is a possible repeat
  */
 public record StoredMarker(String subject, RecordPosition upTo) {
 
@@ -22,8 +22,9 @@ public record StoredMarker(String subject, RecordPosition upTo) {
   /** Starts a tag. This character is illegal in topic names, and sorts after every legal one. */
   private static final char TAG = '~';
 
-  /** Earlier releases take such a marker for that of a message from another topic. */
+  // Earlier releases take a marker with one of these tags for that of a message from another topic.
   private static final String UNKNOWN_ORDER_TAG = TAG + "order1";
+  private static final String REPEAT_TAG = TAG + "repeat1";
 
   public static StoredMarker of(CancelMarker marker) {
     String subject = subjectOf(marker.subject());
@@ -32,11 +33,11 @@ public record StoredMarker(String subject, RecordPosition upTo) {
       case Scope.BeforeCancel _ -> new StoredMarker(subject, position);
       case Scope.SingleMessage _ -> new StoredMarker(subject + SINGLE_MESSAGE_SUFFIX, position);
       case Scope.UnknownOrder _ ->
-          new StoredMarker(
-              subject + SINGLE_MESSAGE_SUFFIX,
-              withTopic(position, position.origin().topic() + UNKNOWN_ORDER_TAG));
+          new StoredMarker(subject + SINGLE_MESSAGE_SUFFIX, tagged(position, UNKNOWN_ORDER_TAG));
+      case Scope.Repeat _ ->
+          new StoredMarker(subject + SINGLE_MESSAGE_SUFFIX, tagged(position, REPEAT_TAG));
       case Scope.UpToMillisecond(String tag) ->
-          new StoredMarker(subject, withTopic(position, position.origin().topic() + TAG + tag));
+          new StoredMarker(subject, tagged(position, TAG + tag));
     };
   }
 
@@ -75,10 +76,16 @@ public record StoredMarker(String subject, RecordPosition upTo) {
 
   private CancelMarker forSingleMessage(CancelKey key) {
     String topic = upTo.origin().topic();
-    return topic.endsWith(UNKNOWN_ORDER_TAG)
-        ? new CancelMarker(
-            key, Scope.UNKNOWN_ORDER, withTopic(upTo, topic.substring(0, topic.indexOf(TAG))))
-        : CancelMarker.forSingleMessage(key, upTo);
+    int tag = topic.indexOf(TAG);
+    Scope scope =
+        switch (tag < 0 ? "" : topic.substring(tag)) {
+          case UNKNOWN_ORDER_TAG -> Scope.UNKNOWN_ORDER;
+          case REPEAT_TAG -> Scope.REPEAT;
+          default -> Scope.SINGLE_MESSAGE;
+        };
+    return scope instanceof Scope.SingleMessage
+        ? CancelMarker.forSingleMessage(key, upTo)
+        : new CancelMarker(key, scope, withTopic(upTo, topic.substring(0, tag)));
   }
 
   private CancelMarker withTagAsScope(CancelKey key) {
@@ -90,6 +97,10 @@ public record StoredMarker(String subject, RecordPosition upTo) {
             key,
             new Scope.UpToMillisecond(topic.substring(tag + 1)),
             withTopic(upTo, topic.substring(0, tag)));
+  }
+
+  private static RecordPosition tagged(RecordPosition position, String tag) {
+    return withTopic(position, position.origin().topic() + tag);
   }
 
   private static RecordPosition withTopic(RecordPosition position, String topic) {

@@ -25,7 +25,11 @@ class CancelledMessagesTest {
 
   private static final List<Scope> SCOPES =
       List.of(
-          Scope.BEFORE_CANCEL, Scope.UP_TO_MILLISECOND, Scope.SINGLE_MESSAGE, Scope.UNKNOWN_ORDER);
+          Scope.BEFORE_CANCEL,
+          Scope.UP_TO_MILLISECOND,
+          Scope.SINGLE_MESSAGE,
+          Scope.UNKNOWN_ORDER,
+          Scope.REPEAT);
 
   /** Repeating the markers changes no answer, but makes them too many to be all examined. */
   @Test

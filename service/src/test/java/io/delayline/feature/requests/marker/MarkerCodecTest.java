@@ -57,6 +57,16 @@ class MarkerCodecTest {
     assertThat(StoredMarker.of(marker).decode()).contains(marker);
   }
 
+  @Test
+  void aRepeatIsStoredAsASingleMessageOfAnotherTopicThatCannotExist() {
+    var subject = new CancelKey("orders", new MessageId("a", DUE));
+    var marker = new CancelMarker(subject, CancelMarker.Scope.REPEAT, REQUEST);
+
+    assertThat(marker.sortKey())
+        .isEqualTo("1780318800000 orders 1:a only 1780315200000 delay~repeat1-0-8");
+    assertThat(StoredMarker.of(marker).decode()).contains(marker);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -223,9 +223,26 @@ class RepeatedRecordSimulationTest {
     assertThat(violations()).isEmpty();
   }
 
-  /** A limit in docs/operator/limits.md: the next replica does not know that the wait has ended. */
+  /** The repeated cancel is still unread when a request in another partition finds the message. */
+  @ParameterizedTest
+  @CsvSource({"6, true", "9, false", "16, false"})
+  void allRequestsForARepeatReportWhatHappensToIt(double secondsLate, boolean arrives) {
+    TrackedRecord repeat = repeatOneCancel(ids);
+    ids.cancel("order", on(1, DUE + secondsLate));
+    FakeDelayTopics topics = s.env().topics();
+    s.at(DUE + 9, () -> topics.withhold(ShopLoad.partition(0)));
+    s.at(DUE + 25, () -> topics.offer(ShopLoad.partition(0)));
+
+    s.run(END);
+
+    assertThat(repeat.delivered()).isEqualTo(arrives);
+    assertThat(resultsFor(repeat, s))
+        .containsOnly(arrives ? EventType.TOO_LATE : EventType.CANCELLED);
+  }
+
+  /** The next replica does not know that the wait has ended. */
   @Test
-  void aRepeatThatTheMaxWaitReleasesCanBeReportedAsCancelled() {
+  void aRepeatThatTheMaxWaitReleasesIsReportedAsTooLate() {
     var impatient = new Scenario(0, ShopLoad.CONFIG.with("CANCEL_MAX_WAIT", "20s"));
     TrackedRecord repeat = repeatOneCancel(new ShopLoad(impatient).ids);
     FakeDelayTopics topics = impatient.env().topics();
@@ -236,11 +253,15 @@ class RepeatedRecordSimulationTest {
     impatient.run(END);
 
     assertThat(repeat.delivered()).isTrue();
-    assertThat(impatient.env().cancelResults().resultsById())
-        .filteredOn(
-            each -> repeat.origin().toString().equals(each.properties().get(LifecycleEvent.ORIGIN)))
+    assertThat(resultsFor(repeat, impatient)).containsOnly(EventType.TOO_LATE);
+  }
+
+  private static List<EventType> resultsFor(TrackedRecord message, Scenario scenario) {
+    String origin = message.origin().toString();
+    return scenario.env().cancelResults().resultsById().stream()
+        .filter(each -> origin.equals(each.properties().get(LifecycleEvent.ORIGIN)))
         .map(LifecycleEvent::kind)
-        .containsOnly(EventType.CANCELLED);
+        .toList();
   }
 
   private static TrackedRecord repeatOneCancel(IdIndexWorkload ids) {
