@@ -1,4 +1,5 @@
 import { execFile, execFileSync, spawn } from 'node:child_process';
+import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { promisify } from 'node:util';
@@ -38,8 +39,8 @@ export class ConsoleProcess {
 }
 
 /**
- * Listens on a loopback port and returns it, or returns 0 if the port is in use.
- * @param {number} port 0 for any free port
+ * Listens on a loopback port, and returns false if the port is in use.
+ * @param {number} port
  * @param {import('node:net').Server[]} servers receives the server
  */
 async function reserve(port, servers) {
@@ -47,13 +48,16 @@ async function reserve(port, servers) {
   try {
     await once(server, 'listening');
   } catch {
-    return 0;
+    return false;
   }
   servers.push(server);
-  return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
+  return true;
 }
 
-/** Returns options for free ports. Two environments that start together could both choose the default ones. */
+/**
+ * Returns options for free ports. Two environments that start together could both choose the default ones.
+ * The ports are below the ephemeral range, so no outgoing connection takes one before its server starts.
+ */
 export async function freePortOptions() {
   /** @type {import('node:net').Server[]} */
   const servers = [];
@@ -61,8 +65,9 @@ export async function freePortOptions() {
   for (const service of ['kafka', 'sqs', 'dynamodb', 'console', 'http']) {
     let port;
     do {
-      port = await reserve(0, servers);
-    } while (!(await reserve(port + 1, servers))); // The second replica takes the next HTTP port.
+      port = randomInt(10_000, 14_000);
+      // The second replica takes the next HTTP port.
+    } while (!(await reserve(port, servers)) || !(await reserve(port + 1, servers)));
     options.push(`--${service}-port=${port}`);
   }
   await Promise.all(servers.map((server) => once(server.close(), 'close')));
