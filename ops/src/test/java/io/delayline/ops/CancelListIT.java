@@ -124,8 +124,7 @@ class CancelListIT {
 
       assertThat(result.at("/counts/TIMED_OUT").asInt()).isEqualTo(ids.size());
       assertThat(result.findValuesAsText("request")).hasSameSizeAs(ids).doesNotHaveDuplicates();
-      var withProgress = cli.run("cancel " + topic + " --id one --timeout 8s");
-      assertThat(withProgress.exitCode()).isOne();
+      var withProgress = cli.execute(1, "cancel " + topic + " --id one --timeout 8s");
       assertThat(withProgress.output()).contains("the request is written");
     }
   }

@@ -72,7 +72,8 @@ record InProcessCli(Map<String, String> environment) {
     return QueryJson.MAPPER.readTree(execute(exitCode, arguments + " --json").out());
   }
 
-  private InProcess.Result execute(int exitCode, String arguments) {
+  /** Asserts the exit code, and keeps the progress. */
+  InProcess.Result execute(int exitCode, String arguments) {
     InProcess.Result result = execute(arguments);
     assertThat(result.exitCode()).as("%s%n%s", arguments, result.output()).isEqualTo(exitCode);
     return result;
